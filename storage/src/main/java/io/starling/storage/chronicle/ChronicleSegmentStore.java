@@ -376,12 +376,12 @@ public final class ChronicleSegmentStore implements SegmentStore {
     }
   }
 
-  /** Does one bounded step of growing or shrinking. Returns whether there was work. */
-  boolean maintain(long nowNanos) {
+  /** Does a bounded step of a resize, or {@code starts} one. Returns whether there was work. */
+  boolean maintain(long now, boolean starts) {
     ValueParts at = parts;
     try {
       return isUsable()
-          && (entries.maintain(nowNanos) || (at != null && at.table().maintain(nowNanos)));
+          && (entries.maintain(now, starts) || (at != null && at.table().maintain(now, starts)));
     } catch (InternalError e) {
       // The next read or write reports it to the owner, who replaces the store.
       failure = e;

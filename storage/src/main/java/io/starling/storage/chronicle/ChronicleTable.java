@@ -204,12 +204,12 @@ final class ChronicleTable {
   }
 
   /** Does one bounded step of a resize, or starts to shrink. Returns whether there was work. */
-  boolean maintain(long nowNanos) {
+  boolean maintain(long nowNanos, boolean starts) {
     if (resize != null) {
       advance(resize, MAINTENANCE_WORK);
       return true;
     }
-    if (shrinking.isWindowOver(nowNanos, space.isShort())) {
+    if (starts && shrinking.isWindowOver(nowNanos, space.isShort())) {
       growsGradually = isLarge(table);
       shrinking
           .endWindow(table, nowNanos, space.isShort())

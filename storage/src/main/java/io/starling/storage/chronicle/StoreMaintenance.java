@@ -4,11 +4,14 @@ import java.util.NavigableMap;
 import java.util.function.IntPredicate;
 
 /**
- * Shrinks the stores of one event loop, and completes resizes that no write drives. Works on one
+ * Shrinks the stores of one event loop, and completes resizes that no write drives. Shrinks one
  * store at a time, which limits the extra disk space. Confined to that loop.
  */
 public final class StoreMaintenance {
   private static final int VISITS_PER_STEP_MAX = 32;
+
+  /** A bulk load starts resizes faster than one a step completes them. */
+  private static final int RESIZES_PER_STEP_MAX = 4;
 
   private final NavigableMap<Integer, ChronicleSegmentStore> stores;
   private final IntPredicate owned;
@@ -20,7 +23,8 @@ public final class StoreMaintenance {
   }
 
   /**
-   * Copies about 1 MiB at most. May change the slice count of a store, so never call it in a scan.
+   * Copies about 1 MiB of each of a few stores. May change the slice count of a store, so never
+   * call it in a scan.
    *
    * @param nowNanos monotonic
    * @return whether a resize is under way
@@ -29,11 +33,30 @@ public final class StoreMaintenance {
     int visits = 0;
     for (ChronicleSegmentStore store : stores.tailMap(nextSegment).values()) {
       nextSegment = store.segment();
-      if (owned.test(nextSegment) && (++visits > VISITS_PER_STEP_MAX || store.maintain(nowNanos))) {
-        return visits <= VISITS_PER_STEP_MAX;
+      if (!owned.test(nextSegment)) {
+        continue;
+      }
+      if (++visits > VISITS_PER_STEP_MAX) {
+        return false;
+      }
+      if (store.maintain(nowNanos, /* starts= */ true)) {
+        advanceOthers(nowNanos);
+        return true;
       }
     }
     nextSegment = 0;
     return false;
+  }
+
+  private void advanceOthers(long nowNanos) {
+    int advanced = 1;
+    for (ChronicleSegmentStore store : stores.values()) {
+      if (store.segment() != nextSegment
+          && owned.test(store.segment())
+          && store.maintain(nowNanos, /* starts= */ false)
+          && ++advanced == RESIZES_PER_STEP_MAX) {
+        return;
+      }
+    }
   }
 }

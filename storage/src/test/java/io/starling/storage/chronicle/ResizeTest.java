@@ -106,6 +106,29 @@ final class ResizeTest {
     assertMatchesModel();
   }
 
+  @Test
+  void resizesThatNoWriteDrivesAdvanceTogether() {
+    List<SegmentStore> growing = List.of(store, catalogue.create(7), catalogue.create(14));
+    for (SegmentStore each : growing) {
+      store = each;
+      int count = 0;
+      for (; count < 20_000 || each.fits(50, 50 * 250, 0); count++) {
+        put(count, 200);
+      }
+      each.growIfNearlyFull();
+    }
+    runBackground();
+    List<Long> before = growing.stream().map(SegmentStore::resizeCount).toList();
+    for (int i = 0; i < 1_000 && growing.getFirst().resizeCount() == before.getFirst(); i++) {
+      tick();
+    }
+    tick();
+    tick();
+    assertEquals(
+        before.stream().map(count -> count + 1).toList(),
+        growing.stream().map(SegmentStore::resizeCount).toList());
+  }
+
   private Runnable overwriteLater(int number) {
     Lookup held = new Lookup().of(key(number));
     assertTrue(store.find(held, /* withValue= */ false));
