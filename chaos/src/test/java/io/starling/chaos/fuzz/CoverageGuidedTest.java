@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CoverageGuidedTest {
   private static final int SECONDS = 10;
 
-  private static final int SECONDS_MAX = 120;
+  /** Instrumenting the classes of the peer messages can take minutes on a busy machine. */
+  private static final int SECONDS_MAX = 400;
 
   @TempDir Path directory;
 
