@@ -27,18 +27,17 @@ public final class KnownSeeds {
           COUNTED_BEFORE_THE_STORE_IS_SYNCED,
           REPEATED_REQUEST ->
           OptionalLong.of(2);
-      case HIDDEN_GAP, FORGOTTEN_TOMBSTONES -> OptionalLong.of(3);
-      case IGNORED_DEADLINE, DROPPED_BATCH, UNRECORDED_LOG -> OptionalLong.of(4);
+      case HIDDEN_GAP, FORGOTTEN_TOMBSTONES, DECIDED_ALONE -> OptionalLong.of(3);
+      case IGNORED_DEADLINE, DROPPED_BATCH -> OptionalLong.of(4);
       case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNLOCKED_SNAPSHOT, OUTDATED_LOCK ->
           OptionalLong.of(5);
-      case REORDERED_QUEUE -> OptionalLong.of(6);
+      case REORDERED_QUEUE, UNGROUPED_TAG -> OptionalLong.of(6);
       case EARLY_HANDOVER, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
-      case HALVED_DEADLINE -> OptionalLong.of(10);
+      case HALVED_DEADLINE, UNRECORDED_LOG -> OptionalLong.of(10);
       case IGNORED_WATCH -> OptionalLong.of(12);
       case OWN_CLOCK -> OptionalLong.of(13);
       case FORGOTTEN_MOVE -> OptionalLong.of(14);
       case SKIPPED_SEGMENT -> OptionalLong.of(16);
-      case UNGROUPED_TAG -> OptionalLong.of(17);
       case UNLOCKED_LOG -> OptionalLong.of(18);
       case SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(20);
       case UNSYNCED_SWITCH -> OptionalLong.of(32);
@@ -48,10 +47,9 @@ public final class KnownSeeds {
       case IGNORED_RECEIPT -> OptionalLong.of(42);
       case STALE_READ -> OptionalLong.of(49);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
-      case DECIDED_ALONE -> OptionalLong.of(66);
-      case OUTDATED_FLUSH -> OptionalLong.of(67);
       case INCOMPLETE_SOURCE -> OptionalLong.of(90);
       case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(96);
+      case OUTDATED_FLUSH -> OptionalLong.of(193);
       case MAP_BEFORE_JOURNAL -> OptionalLong.of(243);
       default -> OptionalLong.empty();
     };

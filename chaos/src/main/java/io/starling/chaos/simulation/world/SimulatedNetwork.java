@@ -23,6 +23,7 @@ public final class SimulatedNetwork {
   private final long[][] lastConnectedNanos;
   private final long[][] changedNanos;
   private final boolean[][] broken;
+  private final int[][] breaks;
   private boolean healed;
 
   public SimulatedNetwork(EventQueue queue, SplittableRandom random, int machines) {
@@ -34,6 +35,7 @@ public final class SimulatedNetwork {
     this.lastConnectedNanos = new long[machines][machines];
     this.changedNanos = new long[machines][machines];
     this.broken = new boolean[machines][machines];
+    this.breaks = new int[machines][machines];
     for (LinkQuality[] row : quality) {
       Arrays.fill(row, LinkQuality.HEALTHY);
     }
@@ -83,7 +85,8 @@ public final class SimulatedNetwork {
 
   /**
    * Takes a message over the connection between two machines: it arrives once, after all that was
-   * sent before it and keeps its order. Sick links make it late; a cut one breaks the connection.
+   * sent before it and keeps its order. Sick links make it late; a cut one breaks the connection,
+   * and nothing that was sent behind a lost message arrives.
    *
    * @param lost called in place of the arrival
    */
@@ -96,14 +99,16 @@ public final class SimulatedNetwork {
     long last = Math.max(lastConnectedNanos[from][to], lastArrivalNanos[from][to]);
     at = Math.max(at, last + IN_ORDER_GAP_NANOS);
     lastConnectedNanos[from][to] = at;
+    int breaksBefore = breaks[from][to];
     queue.after(
         at - queue.nowNanos(),
         () -> {
           if (cut[from][to]) {
             broken[from][to] = true;
             broken[to][from] = true;
+            breaks[from][to]++;
             lost.run();
-          } else {
+          } else if (breaks[from][to] == breaksBefore) {
             arrival.run();
           }
         });
