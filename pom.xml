@@ -109,7 +109,7 @@
       Test JVMs are short-lived and share the processors: the optimizing compiler costs more than it saves,
       and verifying bytecode takes a seventh of a node's start.
     -->
-    <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages
+    <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</starling.test.tuning>
     <starling.test.forks>2</starling.test.forks>
     <starling.it.forks>2</starling.it.forks>

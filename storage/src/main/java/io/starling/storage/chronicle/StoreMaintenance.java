@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
 public final class StoreMaintenance {
   private static final int VISITS_PER_STEP_MAX = 32;
 
-  /** A bulk load starts resizes faster than one a step completes them. */
+  /** A bulk load starts resizes faster than they would complete one at a time. */
   private static final int RESIZES_PER_STEP_MAX = 4;
 
   private final NavigableMap<Integer, ChronicleSegmentStore> stores;
