@@ -4,6 +4,7 @@ import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.journal.WritesUnderWay.Piece;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * record is that of its end. Files begin where the length of the one before ends.
  *
  * <p>Thread rule: any thread may append; {@link #sync} and {@link #cutBefore} belong to one disk
- * thread, and hold up appending only for some microseconds.
+ * thread, and hold up appending only for some microseconds. Records are written outside the lock
+ * ({@link WritesUnderWay}). Only the change to the next file, which all appenders need, is under
+ * it.
  */
 public final class FileJournal implements WriteAheadLog, AutoCloseable {
   private static final long UNREAD = -1;
@@ -46,7 +48,8 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
 
   private final JournalFileSupply supply;
   private final IntSupplier featureLevel;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final WritesUnderWay underWay = new WritesUnderWay();
+  private final Object unbufferedLock = new Object();
   private @Nullable JournalBuffer unbuffered;
 
   /** Files of the processes before, as they were found. */
@@ -167,16 +170,13 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
   }
 
   private long appendNow(Consumer<JournalBuffer> append) {
-    lock.lock();
-    try {
+    synchronized (unbufferedLock) {
       if (unbuffered == null) {
         unbuffered = newBuffer();
       }
       append.accept(unbuffered);
       unbuffered.flush();
       return lastEnd;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -190,16 +190,11 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
    *
    * @throws StoreFullException if there is no room; the buffer keeps what it held
    */
-  int reserve(int held, int needed, int wanted) {
-    lock.lock();
-    try {
-      requireSound();
-      JournalFile file = fileWithRoomFor(Math.toIntExact(reserved - held + needed));
-      reserved -= held;
-      return take(file, needed, wanted);
-    } finally {
-      lock.unlock();
-    }
+  synchronized int reserve(int held, int needed, int wanted) {
+    requireSound();
+    JournalFile file = fileWithRoomFor(Math.toIntExact(reserved - held + needed));
+    reserved -= held;
+    return take(file, needed, wanted);
   }
 
   /**
@@ -215,15 +210,10 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
 
   /** Writes frames for which a buffer has reserved room, and returns its next reservation. */
   int write(byte[] frames, int length, int held, int wanted) {
-    lock.lock();
     try {
-      requireSound();
-      JournalFile file = Objects.requireNonNull(active);
-      Frame.place(frames, length, file.endPosition());
-      file.append(frames, length);
-      lastEnd = file.endPosition();
-      reserved -= held;
-      return take(file, 0, wanted);
+      WriteTurn turn = beginWrite(frames, length, held, wanted);
+      finishWrite(turn);
+      return turn.reservation();
     } catch (IOException e) {
       failure = e;
       throw failed(e);
@@ -231,8 +221,31 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
       // The frames may be bound to their positions already, so they must not be written again.
       failure = failure == null ? new IOException(e) : failure;
       throw e;
-    } finally {
-      lock.unlock();
+    }
+  }
+
+  /** What one thread writes, and its next reservation. */
+  record WriteTurn(List<Piece> pieces, int reservation) {}
+
+  synchronized WriteTurn beginWrite(byte[] frames, int length, int held, int wanted) {
+    requireSound();
+    JournalFile file = Objects.requireNonNull(active);
+    Frame.place(frames, length, file.endPosition());
+    Piece own = new Piece(file, file.beginWrite(length), frames, length);
+    reserved -= held;
+    return new WriteTurn(underWay.add(own), take(file, 0, wanted));
+  }
+
+  void finishWrite(WriteTurn turn) throws IOException {
+    List<Piece> pieces = turn.pieces();
+    for (int i = 0; i < pieces.size(); i++) {
+      pieces.get(i).write();
+    }
+    Piece last = pieces.getLast();
+    synchronized (this) {
+      underWay.writtenUpTo(last.endPosition());
+      lastEnd = Math.max(lastEnd, last.endPosition());
+      last.file().endWrite();
     }
   }
 
@@ -255,11 +268,13 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
     if (lastEnd == UNREAD) {
       throw new IllegalStateException("the journal must be replayed before appending");
     }
+    if (file != null && file.hasWriters()) {
+      complete(file);
+    }
     JournalFile next =
         supply.begin(
             frameLength, nextBase, file == null ? lastEnd : file.endPosition(), file == null);
     if (file != null) {
-
       finished.add(file);
     }
     active = next;
@@ -269,30 +284,31 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
     return next;
   }
 
+  /** The head of the next file will say where this one ends, so all of it must be there. */
+  private void complete(JournalFile file) {
+    try {
+      underWay.finish();
+      lastEnd = file.endPosition();
+    } catch (IOException e) {
+      failure = e;
+      throw failed(e);
+    }
+  }
+
   /** The position of the last record, synced or not. */
   public long position() {
     return lastEnd;
   }
 
   /** The position from which on records are kept; that of the last one if there are none. */
-  public long firstPosition() {
-    lock.lock();
-    try {
-      return finished.isEmpty() ? lastEnd : finished.getFirst().base();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized long firstPosition() {
+    return finished.isEmpty() ? lastEnd : finished.getFirst().base();
   }
 
   /** Whether {@link #cutBefore} a position would give up a file. */
-  public boolean hasFileBefore(long position) {
-    lock.lock();
-    try {
-      return finished.size() > (active == null ? 1 : 0)
-          && finished.getFirst().endPosition() <= position;
-    } finally {
-      lock.unlock();
-    }
+  public synchronized boolean hasFileBefore(long position) {
+    return finished.size() > (active == null ? 1 : 0)
+        && finished.getFirst().endPosition() <= position;
   }
 
   /** The position up to which all records are durable. */
@@ -330,30 +346,23 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
       List<JournalFile> files, @Nullable JournalFile open, long position, boolean names) {}
 
   /** Null if there is nothing to sync. */
-  @Nullable SyncTurn beginSync() {
-    lock.lock();
-    try {
-      if (lastEnd == syncedPosition) {
-        return null;
-      }
-      SyncTurn turn = new SyncTurn(List.copyOf(unsynced), active, lastEnd, namesChanged);
-      namesChanged = false;
-      return turn;
-    } finally {
-      lock.unlock();
+  synchronized @Nullable SyncTurn beginSync() {
+    if (lastEnd == syncedPosition) {
+      return null;
     }
+    SyncTurn turn = new SyncTurn(List.copyOf(unsynced), active, lastEnd, namesChanged);
+    namesChanged = false;
+    return turn;
   }
 
   /** The file that was open may have got records since, whether it is full by now or not. */
   void endSync(SyncTurn turn) {
-    List<JournalFile> complete = turn.files().stream().filter(file -> file != turn.open()).toList();
-    lock.lock();
-    try {
+    List<JournalFile> complete;
+    synchronized (this) {
+      complete =
+          turn.files().stream().filter(file -> file != turn.open() && !file.hasWriters()).toList();
       unsynced.removeAll(complete);
-
       syncedPosition = turn.position();
-    } finally {
-      lock.unlock();
     }
     // A long journal has thousands of files.
     complete.stream().filter(file -> !inherited.contains(file)).forEach(JournalFile::close);
@@ -389,32 +398,26 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
     takeFinishedBefore(position).forEach(supply::release);
   }
 
-  private List<JournalFile> takeFinishedBefore(long position) {
-    lock.lock();
-    try {
-      List<JournalFile> taken = new ArrayList<>();
-      Iterator<JournalFile> oldest = finished.iterator();
-      while (oldest.hasNext()) {
-        JournalFile file = oldest.next();
-        // The last file stays if none was begun after it: it says where positions go on.
-        boolean needed = file.endPosition() > position || (active == null && !oldest.hasNext());
-        if (needed) {
-          break;
-        }
-        taken.add(file);
-        oldest.remove();
+  private synchronized List<JournalFile> takeFinishedBefore(long position) {
+    List<JournalFile> taken = new ArrayList<>();
+    Iterator<JournalFile> oldest = finished.iterator();
+    while (oldest.hasNext()) {
+      JournalFile file = oldest.next();
+      // The last file stays if none was begun after it: it says where positions go on.
+      boolean needed = file.endPosition() > position || (active == null && !oldest.hasNext());
+      if (needed || file.hasWriters()) {
+        break;
       }
-      unsynced.removeAll(taken);
-      return taken;
-    } finally {
-      lock.unlock();
+      taken.add(file);
+      oldest.remove();
     }
+    unsynced.removeAll(taken);
+    return taken;
   }
 
   /** Closes the files and keeps them; does not sync. */
   @Override
-  public void close() {
-    lock.lock();
+  public synchronized void close() {
     try {
       finished.forEach(JournalFile::close);
       if (active != null) {
@@ -424,8 +427,6 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
       directoryChannel.close();
     } catch (IOException e) {
       throw new UncheckedIOException("could not close " + directory, e);
-    } finally {
-      lock.unlock();
     }
   }
 

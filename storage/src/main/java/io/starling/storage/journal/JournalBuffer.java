@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  * <p>Its positions count the bytes that it has taken, and are not those of the journal.
  */
 public final class JournalBuffer implements WriteAheadLog {
-  private static final int BYTES = 128 << 10;
+  static final int BYTES = 128 << 10;
 
   private final FileJournal journal;
   private final IntSupplier featureLevel;

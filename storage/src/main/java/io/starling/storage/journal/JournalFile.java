@@ -43,6 +43,7 @@ final class JournalFile {
   private Path path;
   private long base;
   private int end;
+  private int writers;
 
   private JournalFile(Path path, RandomAccessFile file, int length) {
     this.path = path;
@@ -96,24 +97,39 @@ final class JournalFile {
     ByteBuffer head = ByteBuffer.allocate(HEAD_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     head.putLong(0, MAGIC).putLong(8, base).putLong(16, previousEnd);
     head.putInt(24, headChecksum(head)).putInt(SYNCED_END, HEAD_LENGTH);
-    end = 0;
-    append(head.array(), HEAD_LENGTH);
+    write(0, head.array(), HEAD_LENGTH);
+    end = HEAD_LENGTH;
     Path named = path.resolveSibling(String.format("%016x%s", base, SUFFIX));
     Files.move(path, named, StandardCopyOption.ATOMIC_MOVE);
     this.path = named;
     this.base = base;
   }
 
-  /** Writes the first bytes of an array at the end. */
-  void append(byte[] bytes, int count) throws IOException {
+  /** Takes bytes at the end for a thread that will write them, and returns their offset. */
+  int beginWrite(int count) {
+    writers++;
+    end += count;
+    return end - count;
+  }
+
+  void endWrite() {
+    writers--;
+  }
+
+  /** Whether a thread may still write to it, so that it must be neither closed nor used again. */
+  boolean hasWriters() {
+    return writers > 0;
+  }
+
+  /** Writes the first bytes of an array; any thread. */
+  void write(int offset, byte[] bytes, int count) throws IOException {
     for (int done = 0; done < count; ) {
       done +=
           file.getChannel()
               .write(
                   ByteBuffer.wrap(bytes, done, Math.min(count - done, WRITE_BYTES_MAX)),
-                  end + done);
+                  offset + done);
     }
-    end += count;
   }
 
   /** Opens the file again if it was closed; false if that fails. */

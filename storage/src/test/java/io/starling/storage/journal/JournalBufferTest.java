@@ -27,8 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -220,6 +223,85 @@ final class JournalBufferTest {
       kinds.add(file.getInt(at + Frame.HEAD_LENGTH) >>> 24);
     }
     return kinds;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 100_000})
+  void aStalledWriterHoldsNobodyUpAndLeavesNoGap(int valueLength) {
+    journal.close();
+    journal = FileJournal.open(directory, JournalSettings.DEFAULT, bytes -> true);
+    List<Written> expected = new ArrayList<>();
+    for (int segment = 1; segment <= 3; segment++) {
+      expected.add(new Written(segment, put(valueLength)));
+      stall(expected.getLast());
+    }
+    assertEquals(0, journal.position());
+
+    JournalBuffer other = journal.newBuffer();
+    expected.add(append(other, 4, 10));
+    other.flush();
+
+    assertEquals(expected, replayed());
+  }
+
+  @Test
+  void aFileIsCompleteBeforeTheNextBegins() {
+    Written stalled = new Written(1, put(10));
+    stall(stalled);
+
+    append(journal.newBuffer(), 2, 100_000);
+
+    assertEquals(List.of(stalled), replayed());
+  }
+
+  @Test
+  void aFileIsNeitherClosedNorUsedAgainUnderAStalledWriter() throws IOException {
+    FileJournal.WriteTurn stalled = stall(new Written(1, put(10)));
+    Path first = files().getFirst();
+    JournalBuffer other = journal.newBuffer();
+    append(other, 2, 100_000);
+    other.flush();
+
+    journal.cutBefore(journal.sync());
+    assertTrue(Files.exists(first));
+    long position = journal.position();
+    journal.finishWrite(stalled);
+
+    assertEquals(position, journal.position());
+    journal.cutBefore(position);
+    assertTrue(Files.notExists(first));
+  }
+
+  @Test
+  void threadsThatWriteAtOnceKeepTheirRecordsInOrder() {
+    List<Written> records =
+        IntStream.range(0, 8_000).mapToObj(i -> new Written(i % 4, put(i % 300))).toList();
+
+    bySegment(List.copyOf(records)).values().stream()
+        .map(own -> CompletableFuture.runAsync(() -> flushEach(own), it -> new Thread(it).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
+
+    assertEquals(bySegment(List.copyOf(records)), bySegment(replayed()));
+  }
+
+  private void flushEach(List<JournalRecord> records) {
+    JournalBuffer buffer = journal.newBuffer();
+    for (JournalRecord record : records) {
+      append(buffer, record);
+      buffer.flush();
+    }
+  }
+
+  /** Gives a record its place, as a thread does that then stands still. */
+  private FileJournal.WriteTurn stall(Written record) {
+    int payloadLength = (int) JournalCodec.length(record);
+    byte[] frame = new byte[(int) Frame.length(payloadLength)];
+    JournalCodec.encode(
+        record,
+        ByteBuffer.wrap(frame, Frame.HEAD_LENGTH, payloadLength).order(ByteOrder.LITTLE_ENDIAN));
+    Frame.close(frame, 0, payloadLength, new CRC32C());
+    return journal.beginWrite(frame, frame.length, journal.reserve(0, frame.length, 0), 0);
   }
 
   /** Appends until that is refused. */
