@@ -8,6 +8,7 @@ import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.node.acl.AccessControl;
 import io.starling.node.acl.Passwords;
 import io.starling.node.client.io.NettyLoop;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.client.tracking.Tracker;
@@ -76,12 +77,13 @@ final class DataPlane {
     Path directory = settings.data().directory();
     this.configurations = new KnownConfigurations(layout.segmentCount(), System::nanoTime);
     this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations, clock);
+    TaskLoop brokerLoop = new NettyLoop(eventLoops.iterator().next());
     this.broker =
         new Broker(
-            new PubSubLink(transport)::send,
+            new PubSubLink(transport).senderIn(brokerLoop),
             entry.incarnation(),
             disk.level(),
-            new NettyLoop(eventLoops.iterator().next()));
+            brokerLoop);
     RequestMemory memory = new RequestMemory(settings.largeRequests().memoryBytes());
     this.snapshots =
         new SnapshotService(

@@ -6,11 +6,13 @@ import io.starling.gossip.membership.Member;
 import io.starling.gossip.membership.Membership;
 import io.starling.gossip.transport.PeerListener;
 import io.starling.gossip.transport.PeerTransport;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.pubsub.PubSubMessage;
 import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.PubSubCodec;
 import io.starling.storage.id.NodeId;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,8 +20,17 @@ import org.slf4j.LoggerFactory;
 record PubSubLink(PeerTransport transport) {
   private static final Logger LOG = LoggerFactory.getLogger(PubSubLink.class);
 
+  /** Encodes and sends in a later task, when the broker's lock is free. */
+  BiConsumer<NodeId, PubSubMessage> senderIn(TaskLoop loop) {
+    return (to, message) -> {
+      if (!loop.isStopping()) {
+        loop.execute(() -> send(to, message));
+      }
+    };
+  }
+
   /** The protocol repairs a refused message like a lost one. */
-  void send(NodeId to, PubSubMessage message) {
+  private void send(NodeId to, PubSubMessage message) {
     transport.send(to, PeerKind.PUBSUB, Unpooled.wrappedBuffer(PubSubCodec.encode(message)));
   }
 

@@ -43,7 +43,7 @@ public final class Broker implements EffectPublisher {
   private boolean tickScheduled;
 
   /**
-   * @param sender may lose a message
+   * @param sender is called under the lock, and may lose a message
    * @param loop sends the batches and runs the timer
    */
   public Broker(
