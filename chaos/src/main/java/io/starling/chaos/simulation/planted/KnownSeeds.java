@@ -27,15 +27,15 @@ public final class KnownSeeds {
           OptionalLong.of(2);
       case HIDDEN_GAP, FORGOTTEN_TOMBSTONES, DECIDED_ALONE, LEASE_OF_THE_WEDGED ->
           OptionalLong.of(3);
-      case IGNORED_DEADLINE, DROPPED_BATCH -> OptionalLong.of(4);
+      case IGNORED_DEADLINE, DROPPED_BATCH, OUTDATED_LEASE_READ -> OptionalLong.of(4);
       case PARTIAL_TRANSACTION,
           UNDISCARDED_SCRIPT,
           UNLOCKED_SNAPSHOT,
           OUTDATED_LOCK,
           FALSE_FAILURE ->
           OptionalLong.of(5);
-      case REORDERED_QUEUE -> OptionalLong.of(6);
-      case REPEATED_REQUEST -> OptionalLong.of(8);
+      case REORDERED_QUEUE, INCOMPLETE_LEASE_READ -> OptionalLong.of(6);
+      case REPEATED_REQUEST, SUSPECT_LEASE_READ -> OptionalLong.of(8);
       case EARLY_HANDOVER, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
       case HALVED_DEADLINE, UNRECORDED_LOG -> OptionalLong.of(10);
       case UNLOCKED_LOG -> OptionalLong.of(11);

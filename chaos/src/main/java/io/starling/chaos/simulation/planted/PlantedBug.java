@@ -93,10 +93,16 @@ public enum PlantedBug {
   UNCOMMITTED_LEASE_READ(
       List.of(I4), "a backup shows uncommitted writes", BrokenReadLeases::showsUncommitted),
   EXPIRED_LEASE_READ(List.of(I4), "a backup shows expired keys", BrokenReadLeases::showsExpired),
+  TRACKED_LEASE_READ(
+      List.of(Invariant.I41), "a backup answers a tracking client", BrokenBackupReads::tracked),
   UNORDERED_LEASE_READ(
       List.of(I4, I26),
       "a backup's read passes its connection's write",
       BrokenReadLeases::passesOwnWrites),
+  SUSPECT_LEASE_READ(List.of(I4), "a suspect backup answers reads", BrokenBackupReads::suspect),
+  INCOMPLETE_LEASE_READ(List.of(I4), "a backup with gaps answers", BrokenBackupReads::incomplete),
+  OUTDATED_LEASE_READ(
+      List.of(I4, Invariant.I40), "a backup ignores generations", BrokenBackupReads::outdated),
   ACKNOWLEDGED_BEFORE_THE_SYNC(
       List.of(I3),
       "writes are acknowledged before they are on disk",
@@ -239,6 +245,7 @@ public enum PlantedBug {
       BrokenSteps::locksNothing),
   READ_PAST_A_LOCK(
       List.of(I21), "reads ignore the locks of transactions", BrokenLocks::letsReadsPass),
+  LOCKED_LEASE_READ(List.of(I21), "a backup reads past locks", BrokenBackupReads::locked),
   UNRESTORED_LOCKS(
       List.of(I21),
       "a new primary lets commands pass the intents that it inherits",

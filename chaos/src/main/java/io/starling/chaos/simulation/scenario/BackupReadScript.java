@@ -47,6 +47,7 @@ final class BackupReadScript {
     script.writeInTurnWithMoves();
     script.cutOffAHolder();
     script.stallAndRestart();
+    EagerCache.play(stage);
   }
 
   private void readWhatExpires() {

@@ -281,7 +281,7 @@ public enum Scenario {
   /** All bugs that it is written to expose. */
   public Set<PlantedBug> bugs() {
     return switch (this) {
-      case READS_AT_BACKUPS -> EnumSet.range(bug, PlantedBug.EXPIRED_LEASE_READ);
+      case READS_AT_BACKUPS -> EnumSet.range(bug, PlantedBug.TRACKED_LEASE_READ);
       case INTERRUPTED_COMMITS ->
           EnumSet.range(PlantedBug.UNLOCKED_KEYS, PlantedBug.LEAKED_COMMIT_RECORD);
       case POWER_LOSS_DURING_COMMITS -> EnumSet.of(bug, PlantedBug.UNSYNCED_COMMIT_RECORD);
