@@ -10,6 +10,7 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
@@ -20,12 +21,14 @@ import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the bytecodes and calls that a node's only event loop executes in Starling's classes, and
- * the bytes that it allocates. Each byte on standard input asks for a report.
+ * the bytes that it allocates. With {@code -Dcost.crossings=true} it counts instead the tasks that
+ * several loops pass to each other. Each byte on standard input asks for a report.
  *
  * <p>The Class-File API is missing from JDK 21, so {@code check} compiles this file, not Maven.
  */
@@ -40,6 +43,10 @@ public final class CostAgent implements ClassFileTransformer {
       new CopyOnWriteArrayList<>(List.of("calls", "allocated"));
 
   private static final long[] COUNTS = new long[COUNTERS_MAX];
+
+  private static final boolean COUNTS_CROSSINGS = Boolean.getBoolean("cost.crossings");
+  private static final LongAdder CROSSINGS = new LongAdder();
+  private static final String EXECUTOR = "io/netty/util/concurrent/SingleThreadEventExecutor";
 
   /** Parses supertypes instead of loading them, which would bypass this transformer. */
   private static final ClassFile FILES =
@@ -66,6 +73,18 @@ public final class CostAgent implements ClassFileTransformer {
     }
   }
 
+  /** Called by the instrumented code, for each task that an executor gets. */
+  public static void queued(@Nullable Thread receiver) {
+    Thread sender = Thread.currentThread();
+    if (sender != receiver && isLoop(sender) && isLoop(receiver)) {
+      CROSSINGS.increment();
+    }
+  }
+
+  private static boolean isLoop(@Nullable Thread thread) {
+    return thread != null && thread.getName().startsWith("starling-loop");
+  }
+
   private static void serve(Path report) {
     try {
       while (System.in.read() >= 0) {
@@ -77,10 +96,11 @@ public final class CostAgent implements ClassFileTransformer {
   }
 
   private static List<String> counts() {
+    if (COUNTS_CROSSINGS) {
+      return List.of("crossings " + CROSSINGS.sum());
+    }
     List<Thread> loops =
-        Thread.getAllStackTraces().keySet().stream()
-            .filter(thread -> thread.getName().startsWith("starling-loop"))
-            .toList();
+        Thread.getAllStackTraces().keySet().stream().filter(CostAgent::isLoop).toList();
     if (loops.size() != 1) {
       throw new IllegalStateException("expected one event loop, found " + loops);
     }
@@ -97,6 +117,9 @@ public final class CostAgent implements ClassFileTransformer {
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] bytes) {
+    if (COUNTS_CROSSINGS) {
+      return EXECUTOR.equals(name) ? reportingTasks(bytes) : null;
+    }
     if (name == null || !name.startsWith("io/starling/")) {
       return null;
     }
@@ -111,6 +134,31 @@ public final class CostAgent implements ClassFileTransformer {
       NAMES.add("uncounted:" + name);
       return null;
     }
+  }
+
+  private static byte[] reportingTasks(byte[] executor) {
+    ClassDesc thread = ClassDesc.of(Thread.class.getName());
+    CodeTransform report =
+        new CodeTransform() {
+          @Override
+          public void atStart(CodeBuilder code) {
+            code.aload(0)
+                .getfield(ClassDesc.ofInternalName(EXECUTOR), "thread", thread)
+                .invokestatic(
+                    ClassDesc.of("CostAgent"),
+                    "queued",
+                    MethodTypeDesc.of(ConstantDescs.CD_void, thread));
+          }
+
+          @Override
+          public void accept(CodeBuilder code, CodeElement next) {
+            code.with(next);
+          }
+        };
+    return FILES.transformClass(
+        FILES.parse(executor),
+        ClassTransform.transformingMethodBodies(
+            method -> method.methodName().equalsString("addTask"), report));
   }
 
   /** Counts a call at the start of a method, and the length of each basic block at its end. */

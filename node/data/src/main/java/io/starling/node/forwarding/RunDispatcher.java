@@ -140,6 +140,7 @@ public final class RunDispatcher {
 
     final void serve(long requests) {
       Shortcut shortcut = loop.shortcutOf(run.command());
+      boolean mayWrite = run.mayWrite();
       boolean clear = isClear();
       long answered = 0;
       for (long left = requests; left != 0; left &= left - 1) {
@@ -147,7 +148,7 @@ public final class RunDispatcher {
         ShortcutOutcome outcome = clear ? tryShortcut(index, shortcut) : ShortcutOutcome.DECLINED;
         if (outcome == ShortcutOutcome.ANSWERED) {
           answered |= 1L << index;
-          if (run.reply(index) instanceof Reply.Failure) {
+          if (mayWrite && run.reply(index) instanceof Reply.Failure) {
             // The writes behind it may have to be refused.
             answered(answered);
             answered = 0;

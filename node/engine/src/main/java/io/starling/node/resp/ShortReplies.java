@@ -51,7 +51,11 @@ public final class ShortReplies {
 
   @SuppressWarnings("ReferenceEquality") // Any other status is left to the caller.
   private boolean add(@Nullable Reply reply, RespVersion version) {
-    if (reply instanceof Reply.Bulk(byte[] bytes) && bytes.length <= chunk.length / 4) {
+    if (reply instanceof Reply.Bulk bulk) {
+      byte[] bytes = bulk.bytes();
+      if (bytes.length > chunk.length / 4) {
+        return false;
+      }
       addLine('$', bytes.length);
       addBytes(bytes);
       endLine();

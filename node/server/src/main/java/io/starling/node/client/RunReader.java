@@ -70,12 +70,12 @@ final class RunReader {
   /** A write may be waiting only for reads that this loop has yet to serve. */
   private boolean addFirst(Command command, CommandDispatch dispatch, Connection connection) {
     Session session = connection.session();
-    if (add(command, dispatch, connection)) {
+    if (add(command, dispatch, connection, session)) {
       return true;
     }
     if (!session.router().isIdle()) {
       loop.takeWaiting();
-      return add(command, dispatch, connection);
+      return add(command, dispatch, connection, session);
     }
     return false;
   }
@@ -92,26 +92,27 @@ final class RunReader {
   /** Adds up to so many further requests to the run that was begun, and consumes all. */
   RequestRun finish(
       ByteBuf in, Command command, int more, CommandDispatch dispatch, Connection connection) {
+    Session session = connection.session();
+    byte[] window = decoder.window();
     for (int left = more; left > 0; left--) {
       int next = decoder.parse(end, builder.bounds(), builder.nextBounds());
       if (next == PackedDecoder.NONE
           || decoder.argumentCount() != argumentCount
-          || !builder.nextHasSameName(decoder.window())
-          || !add(command, dispatch, connection)) {
+          || !builder.nextHasSameName(window)
+          || !add(command, dispatch, connection, session)) {
         break;
       }
       end = next;
     }
     in.skipBytes(end - start);
-    Session session = connection.session();
     return builder.build(
         command,
         new RequestRun.Origin(session.levels(), session.orderOf(command), session.context()),
-        decoder.window());
+        window);
   }
 
-  private boolean add(Command command, CommandDispatch dispatch, Connection connection) {
-    Session session = connection.session();
+  private boolean add(
+      Command command, CommandDispatch dispatch, Connection connection, Session session) {
     int segment = builder.nextSegment(decoder.window(), layout);
     if (!dispatch.keys().takesInRun(segment, nextSlot, session)
         || !session.router().admitsAtOnce(command, segment)
