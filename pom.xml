@@ -462,7 +462,8 @@
                       <exclude>META-INF/*.DSA</exclude>
                       <exclude>META-INF/MANIFEST.MF</exclude>
                       <exclude>META-INF/INDEX.LIST</exclude>
-                      <exclude>META-INF/maven/**</exclude>
+                      <!-- Vulnerability scanners find the libraries by the pom.properties beside these. -->
+                      <exclude>META-INF/maven/**/pom.xml</exclude>
                       <exclude>META-INF/native-image/**</exclude>
                       <exclude>META-INF/proguard/**</exclude>
                       <exclude>META-INF/versions/*/OSGI-INF/**</exclude>

@@ -46,6 +46,7 @@
       <outputDirectory/>
       <includes>
         <include>completion/*</include>
+        <include>lib/starling.cdx.json</include>
         <include>licenses/THIRD-PARTY.txt</include>
         <include>licenses/*/*</include>
         <include>licenses/*/*/**</include>

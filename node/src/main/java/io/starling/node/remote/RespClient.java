@@ -2,6 +2,7 @@ package io.starling.node.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.netty.util.NetUtil;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import java.io.BufferedOutputStream;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -31,6 +34,8 @@ import jdk.net.ExtendedSocketOptions;
 public final class RespClient implements AutoCloseable {
   private static final int CONNECT_MILLIS_MAX = 10_000;
   private static final int LINE_BYTES_MAX = 64 << 10;
+  private static final Pattern SERVER_NAME =
+      Pattern.compile("(?=.{1,253}$)(?:(?!-)[A-Za-z0-9-]{1,63}(?<!-)(?:\\.(?!$)|$))++");
   private static final int DEPTH_MAX = 16;
   private static final int KEEPALIVE_SECONDS = 5;
   private static final byte[] LINE_END = {'\r', '\n'};
@@ -113,6 +118,10 @@ public final class RespClient implements AutoCloseable {
     }
   }
 
+  private static boolean isAddress(String host) {
+    return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+  }
+
   private static Socket secured(Socket socket, Endpoint endpoint) throws IOException {
     SSLSocketFactory factory = endpoint.tls();
     if (factory == null) {
@@ -124,6 +133,14 @@ public final class RespClient implements AutoCloseable {
                 socket, endpoint.address().host(), endpoint.address().port(), true);
     SSLParameters parameters = tls.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    // Managed clusters list IP addresses, and have a certificate for their name. The JDK accepts
+    // one
+    // for the server name, or else for the address.
+    if (isAddress(endpoint.address().host())
+        && !isAddress(endpoint.givenHost())
+        && SERVER_NAME.matcher(endpoint.givenHost()).matches()) {
+      parameters.setServerNames(List.of(new SNIHostName(endpoint.givenHost())));
+    }
     tls.setSSLParameters(parameters);
     tls.startHandshake();
     return tls;

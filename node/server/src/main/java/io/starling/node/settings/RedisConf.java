@@ -1,15 +1,12 @@
 package io.starling.node.settings;
 
 import io.starling.node.input.TextFile;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,41 +73,21 @@ final class RedisConf {
 
   /** The advice for a file that consists of Redis directives; empty for any other file. */
   static Optional<String> advice(List<String> lines) {
-    Map<Setting, String> converted = new LinkedHashMap<>();
-    Set<String> dropped = new LinkedHashSet<>();
+    Map<String, String> directives = new LinkedHashMap<>();
     for (String line : lines.stream().map(TextFile::trim).toList()) {
       Matcher directive = DIRECTIVE.matcher(line);
       if (directive.matches()) {
-        String name = directive.group(1).toLowerCase(Locale.ROOT);
-        equivalent(name)
-            .ifPresentOrElse(
-                setting ->
-                    converted.put(setting, convert(setting, SettingLine.value(directive.group(2)))),
-                () -> dropped.add(name));
+        directives.put(
+            directive.group(1).toLowerCase(Locale.ROOT), SettingLine.value(directive.group(2)));
       } else if (!SettingLine.isIgnored(line)) {
         return Optional.empty();
       }
     }
-    if (converted.isEmpty() && Collections.disjoint(dropped, COMMON)) {
-      return Optional.empty();
-    }
-    StringJoiner text = new StringJoiner(System.lineSeparator());
-    text.add(
-        "this looks like a redis.conf. Starling reads name = value; the equivalent lines are:");
-    converted.forEach((setting, value) -> text.add("  " + setting.settingName() + " = " + value));
-    if (!dropped.isEmpty()) {
-      text.add("Not converted: " + String.join(", ", dropped));
-    }
-    return Optional.of(text.toString());
-  }
-
-  private static String convert(Setting setting, String value) {
-    return switch (setting) {
-      case PASSWORD -> "(the value of requirepass, not shown)";
-      case DURABILITY -> value.equalsIgnoreCase("always") ? "sync" : "everysec";
-      case TIMEOUT -> value.matches("\\d+") ? value + "s" : value;
-      case BIND -> value.split("\\s", 2)[0].replaceFirst("^-", "").replaceFirst("^\\*$", "0.0.0.0");
-      default -> SettingLine.quote(value);
-    };
+    boolean isOfRedis =
+        directives.keySet().stream()
+            .anyMatch(name -> COMMON.contains(name) || equivalent(name).isPresent());
+    return isOfRedis
+        ? Optional.of(new RedisConversion(directives, RedisConf::equivalent).text())
+        : Optional.empty();
   }
 }

@@ -119,7 +119,7 @@ final class Replay implements AutoCloseable {
           keys.isEmpty() ? database : destination(database, words),
           words,
           keys,
-          String.valueOf(refused.getMessage()));
+          Translation.reason(words, String.valueOf(refused.getMessage())));
       if (name.equals("MOVE") && !keys.isEmpty()) {
         run(database, List.of(DEL, words.get(1)));
       }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,38 @@ public final class Translation {
       return null;
     }
     return "Starling has no such write command";
+  }
+
+  /**
+   * Why Starling has refused a result of {@link #of}: an option that it lacks, or else its error.
+   */
+  public static String reason(List<byte[]> command, String error) {
+    String option = missingOption(command);
+    return option == null ? error : "Starling does not support the option " + option;
+  }
+
+  private static @Nullable String missingOption(List<byte[]> command) {
+    return switch (name(command)) {
+      case "ZUNIONSTORE", "ZINTERSTORE" ->
+          IntStream.range(4, command.size())
+                  .anyMatch(
+                      at ->
+                          word(command, at).equals("AGGREGATE")
+                              && word(command, at + 1).equals("COUNT"))
+              ? "AGGREGATE COUNT"
+              : null;
+      case "GEOSEARCHSTORE" ->
+          IntStream.range(3, command.size()).anyMatch(at -> word(command, at).equals("BYPOLYGON"))
+              ? "BYPOLYGON"
+              : null;
+      case "XADD", "XTRIM" ->
+          streamOptions(command).stream()
+              .map(at -> word(command, at))
+              .filter(List.of("ACKED", "DELREF")::contains)
+              .findAny()
+              .orElse(null);
+      default -> null;
+    };
   }
 
   /** A line for the operator if {@link #of} leaves out something that the source keeps. */
