@@ -1,4 +1,3 @@
-# The base of ../kubernetes-tls.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

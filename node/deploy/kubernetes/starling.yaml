@@ -1,4 +1,16 @@
-# A three-node cluster. Set the image and create the Secret "starling" first: see docs/operate/install.md.
+# Three nodes. Set the image and create the Secret "starling" first. See docs/operate/kubernetes.md.
+# Generated from the Helm chart by .ci/render-manifests.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: starling
+spec:
+  # In a cluster of any size, two pods may hold two of a segment's three copies.
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: starling
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,16 +37,15 @@ spec:
     - {name: redis, port: 6379, targetPort: redis}
     - {name: redis-cluster, port: 7379, targetPort: redis-cluster}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
+apiVersion: v1
+kind: Service
 metadata:
-  name: starling
+  name: starling-sentinel
 spec:
-  # In a cluster of any size, two pods may hold two of a segment's three copies.
-  maxUnavailable: 1
   selector:
-    matchLabels:
-      app.kubernetes.io/name: starling
+    app.kubernetes.io/name: starling
+  ports:
+    - {name: sentinel, port: 26379, targetPort: sentinel}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -56,11 +67,9 @@ spec:
       labels:
         app.kubernetes.io/name: starling
     spec:
-      # The Service "starling" would otherwise set STARLING_PORT.
+      # A Service named "starling" would otherwise set STARLING_PORT.
       enableServiceLinks: false
       automountServiceAccountToken: false
-      # Longer than the preStop hook plus stop-timeout.
-      terminationGracePeriodSeconds: 45
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -69,7 +78,9 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      # Use DoNotSchedule in production, if every machine has a zone label: a volume ties its pod to its first zone.
+      # Longer than the preStop hook plus stop-timeout.
+      terminationGracePeriodSeconds: 325
+      # A volume ties its pod to its first zone.
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -77,9 +88,9 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: starling
+      # Two pods on one machine fail together.
       affinity:
         podAntiAffinity:
-          # Make this required in production: two pods on one machine fail together.
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
@@ -89,8 +100,7 @@ spec:
                     app.kubernetes.io/name: starling
       containers:
         - name: starling
-          # No image is published. Build ../docker/Dockerfile and push it to your registry.
-          image: localhost/starling:dev
+          image: "localhost/starling:dev"
           args: [node]
           env:
             - name: POD_NAME
@@ -107,7 +117,7 @@ spec:
                 fieldRef:
                   fieldPath: status.podIP
             # One name per pod: a missing pod then prevents empty pods from founding a second cluster.
-            # Leave the seeds and the count as they are when you add pods.
+            # The seeds and the count stay as they are when pods are added.
             - name: STARLING_SEED
               value: starling-0.starling-peers:7946,starling-1.starling-peers:7946,starling-2.starling-peers:7946
             - name: STARLING_BOOTSTRAP_EXPECT
@@ -117,9 +127,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
-            # Change it together with the memory limit below.
-            - name: STARLING_MAXMEMORY
-              value: 1gb
             # Without a CPU limit the node sees all cores of the machine, but can rely only on its request.
             - name: CPU_MILLICORES
               valueFrom:
@@ -135,25 +142,39 @@ spec:
               value: always
             - name: STARLING_ADMIN_HOSTS
               value: starling-admin,starling-admin.$(POD_NAMESPACE).svc,starling-peers,starling-peers.$(POD_NAMESPACE).svc,$(POD_NAME).starling-peers,$(POD_NAME).starling-peers.$(POD_NAMESPACE).svc
+            - name: STARLING_MAINT_NOTIFICATIONS
+              value: "not-node-redis"
+            - name: STARLING_MAXMEMORY
+              value: "1gb"
+            - name: STARLING_REPLICA_PORT
+              value: "6380"
+            - name: STARLING_SENTINEL_NAMES
+              value: "mymaster"
+            - name: STARLING_SENTINEL_PORT
+              value: "26379"
+            - name: STARLING_STOP_TIMEOUT
+              value: "300s"
           ports:
             - {name: redis, containerPort: 6379}
             - {name: redis-cluster, containerPort: 7379}
+            - {name: sentinel, containerPort: 26379}
+            - {name: redis-replica, containerPort: 6380}
             - {name: peer, containerPort: 7946}
             - {name: admin, containerPort: 9379}
           # /healthz answers during recovery and while a node waits for its seeds, so neither causes a restart.
           startupProbe:
-            httpGet: {path: /healthz, port: admin}
+            httpGet: {path: /healthz, port: admin, scheme: HTTP}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 60
           livenessProbe:
-            httpGet: {path: /healthz, port: admin}
+            httpGet: {path: /healthz, port: admin, scheme: HTTP}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           # All pods can fail /readyz during a failover. The threshold keeps them in the Service meanwhile.
           readinessProbe:
-            httpGet: {path: /readyz, port: admin}
+            httpGet: {path: /readyz, port: admin, scheme: HTTP}
             periodSeconds: 3
             timeoutSeconds: 3
             failureThreshold: 5
@@ -162,11 +183,13 @@ spec:
             preStop:
               exec:
                 command: [sleep, "5"]
-          # Memory covers maxmemory, the 2 GiB heap, and 1 GiB for incoming copies, file overhead and the JVM.
-          # A CPU limit could stall a primary beyond its lease.
+          # Change the memory together with STARLING_MAXMEMORY.
           resources:
-            requests: {cpu: "1", memory: 4Gi}
-            limits: {memory: 4Gi}
+            limits:
+              memory: 4Gi
+            requests:
+              cpu: "1"
+              memory: 4Gi
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
@@ -180,7 +203,7 @@ spec:
       volumes:
         - name: secret
           secret:
-            secretName: starling
+            secretName: "starling"
         - name: tmp
           emptyDir: {}
         # Outlives a container restart. With a new /dev/shm, a node treats its crash as a power loss.
@@ -192,4 +215,4 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          requests: {storage: 10Gi}
+          requests: {storage: "10Gi"}

@@ -243,3 +243,16 @@ tests:
           - exp_labels: {severity: warning, job: starling, instance: a}
             exp_annotations:
               summary: "The clock of a is -3 s off; the node uses the majority's time."
+
+  - interval: 1m
+    input_series:
+      - {series: 'starling_backup_age_seconds{job="starling",instance="a"}', values: 97200+0x10}
+      - {series: 'starling_backup_age_seconds{job="starling-ok",instance="a"}', values: 86400+60x10}
+      - {series: 'starling_backup_age_seconds{job="starling-cache",instance="a"}', values: +Inf +Inf +Inf +Inf +Inf +Inf +Inf}
+    alert_rule_test:
+      - alertname: StarlingBackupOld
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: starling}
+            exp_annotations:
+              summary: "The newest backup of starling is 1d 3h 0m 0s old."

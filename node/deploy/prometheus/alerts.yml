@@ -125,3 +125,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The {{ $labels.port }} certificate of {{ $labels.instance }} expires within 14 days."
+
+      - alert: StarlingBackupOld
+        # A cluster that was never backed up reports +Inf.
+        expr: min by (job) (starling_backup_age_seconds) > 26 * 3600 < +Inf
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old."

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Lifecycle;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.starling.chaos.distribution.Sandbox.Host;
 import io.starling.chaos.distribution.Sandbox.Workload;
 import java.io.IOException;
@@ -107,11 +108,7 @@ final class DeploymentIT {
 
   @Test
   void oneCertificateServesAllPodsAtAnyAddress(@TempDir Path directory) throws Exception {
-    Manifest manifest =
-        Manifest.parse(
-            read("node/deploy/kubernetes/starling.yaml"),
-            read("node/deploy/kubernetes-tls/tls-patch.yaml"),
-            read("node/deploy/keda/drain-patch.yaml"));
+    Manifest manifest = Manifest.parse(read("node/deploy/kubernetes-tls/starling.yaml"));
     Pods pods = pods(manifest);
     sandbox.createSecrets("starling");
     createCertificate(directory);
@@ -136,9 +133,18 @@ final class DeploymentIT {
       exec(first, "sh", "-c", connect + verify + " </dev/null");
     }
 
-    // The hooks act from the fourth pod on.
+    assertEquals(
+        "sentinel",
+        exec(first, "sh", "-c", redis.replace("7379", "26379") + "ROLE")
+            .lines()
+            .findFirst()
+            .orElse(""));
+    assertTheBackupJobKeepsTheNewestFiles(first);
+
+    // KEDA's hooks act from the fourth pod on.
     List<String> asFourth = List.of("env", "HOSTNAME=starling-3");
-    Lifecycle hooks = manifest.container().getLifecycle();
+    Lifecycle hooks =
+        Manifest.parse(read("node/deploy/keda/starling.yaml")).container().getLifecycle();
     sandbox
         .exec(first, Child.concat(asFourth, hooks.getPostStart().getExec().getCommand()))
         .result();
@@ -163,6 +169,36 @@ final class DeploymentIT {
     sandbox.stop(
         hosts.subList(0, 1),
         Duration.ofSeconds(Long.parseLong(unit.getProperty("TimeoutStopSec"))));
+  }
+
+  /**
+   * The job's command runs in a pod, which has its mounts, with that pod in place of the Service.
+   */
+  private void assertTheBackupJobKeepsTheNewestFiles(Host pod) throws Exception {
+    Container job =
+        Manifest.parse(read("node/deploy/kubernetes-tls/backup.yaml"))
+            .get(CronJob.class, "starling-backup")
+            .getSpec()
+            .getJobTemplate()
+            .getSpec()
+            .getTemplate()
+            .getSpec()
+            .getContainers()
+            .getFirst();
+    exec(pod, "sh", "-c", "for day in 1 2 3 4 5 6 7; do touch /tmp/starling-2000010$day.lz4; done");
+    List<String> environment =
+        List.of("env", "BACKUP_DIRECTORY=/tmp", "BACKUP_HOST=" + pod.workload().names().getLast());
+    sandbox.exec(pod, Child.concat(environment, job.getCommand())).result();
+    List<String> files = exec(pod, "sh", "-c", "ls /tmp/*.lz4").lines().toList();
+    assertEquals("/tmp/starling-20000102.lz4", files.getFirst());
+    assertEquals(7, files.size());
+    String age =
+        exec(
+            pod,
+            "sh",
+            "-c",
+            "curl -s --cacert $STARLING_ADMIN_CA https://$STARLING_ADMIN/metrics | grep ^starling_backup_age");
+    assertTrue(age.matches("starling_backup_age_seconds [0-9.]+"), age);
   }
 
   /** The first pod is scheduled early. Alone, it must be alive but not ready. */
@@ -208,10 +244,10 @@ final class DeploymentIT {
     return sandbox.exec(host, Child.concat(curl, List.of(options))).result();
   }
 
-  /** Creates the Secret of the TLS patch with the names that the manual gives. */
+  /** Creates the TLS Secret with the names that the manual gives. */
   private void createCertificate(Path directory) throws Exception {
     Matcher names =
-        Pattern.compile("subjectAltName=[^'\"]+").matcher(read("docs/operate/install.md"));
+        Pattern.compile("subjectAltName=[^'\"]+").matcher(read("docs/operate/kubernetes.md"));
     assertTrue(names.find());
     String request =
         "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=starling -keyout tls.key -out tls.crt -addext ";

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.fabric8.kubernetes.api.model.Lifecycle;
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
+import io.fabric8.kubernetes.api.model.Service;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.OwnProgram;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the trigger's request and the hooks of the KEDA example against two nodes, without KEDA. */
 final class KedaIT {
-  private static final Path EXAMPLE = Path.of("../node/deploy/keda");
+  private static final Path EXAMPLE = Path.of("../node/deploy/keda/starling.yaml");
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -48,10 +49,7 @@ final class KedaIT {
   @Test
   void theTriggerReadsTheAdviceAndTheHooksDrainAndRestoreAPod() throws Exception {
     assumeTrue("1".equals(System.getenv("STARLING_THIRD_PARTY_TESTS")), "needs curl");
-    Manifest manifest =
-        Manifest.parse(
-            Files.readString(EXAMPLE.resolve("../kubernetes/starling.yaml")),
-            Files.readString(EXAMPLE.resolve("drain-patch.yaml")));
+    Manifest manifest = Manifest.parse(Files.readString(EXAMPLE));
     Map<String, String> pod = manifest.environment(POD, "127.0.0.1");
     Lifecycle hooks = manifest.container().getLifecycle();
     assertEquals("always", pod.get(Setting.ADMIN_AUTH.variable()));
@@ -96,13 +94,13 @@ final class KedaIT {
 
   private void checkTrigger(Address newNode) throws Exception {
     List<JsonNode> documents =
-        YAML.readerFor(JsonNode.class)
-            .<JsonNode>readValues(Files.readString(EXAMPLE.resolve("scaledobject.yaml")))
-            .readAll();
+        YAML.readerFor(JsonNode.class).<JsonNode>readValues(Files.readString(EXAMPLE)).readAll();
     JsonNode trigger = documents.getLast().at("/spec/triggers/0/metadata");
     URI url = URI.create(trigger.get("url").asText());
-    assertTrue(url.getHost().startsWith(documents.getFirst().at("/metadata/name").asText() + "."));
-    assertEquals(documents.getFirst().at("/spec/ports/0/port").asInt(), url.getPort());
+    Service service =
+        Manifest.parse(Files.readString(EXAMPLE))
+            .get(Service.class, url.getHost().split("\\.", 2)[0]);
+    assertEquals(service.getSpec().getPorts().getFirst().getPort(), url.getPort());
     // The request names the Service, as KEDA's does. The node does not need to know that name.
     String target = "::" + newNode.host() + ":" + newNode.port();
     List<String> curl =

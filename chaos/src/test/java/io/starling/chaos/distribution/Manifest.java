@@ -6,18 +6,18 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
 import java.math.RoundingMode;
@@ -43,7 +43,11 @@ record Manifest(List<HasMetadata> resources) {
           "apps/v1/StatefulSet",
           StatefulSet.class,
           "policy/v1/PodDisruptionBudget",
-          PodDisruptionBudget.class);
+          PodDisruptionBudget.class,
+          "batch/v1/CronJob",
+          CronJob.class,
+          "v1/PersistentVolumeClaim",
+          PersistentVolumeClaim.class);
 
   private static final YAMLMapper YAML =
       YAMLMapper.builder()
@@ -58,45 +62,16 @@ record Manifest(List<HasMetadata> resources) {
               })
           .build();
 
-  /** Parses a manifest after applying strategic merge patches to its StatefulSet. */
-  static Manifest parse(String text, String... patches) throws IOException {
+  /** Leaves out the custom resources of KEDA, which have no model classes here. */
+  static Manifest parse(String text) throws IOException {
     List<HasMetadata> resources = new ArrayList<>();
     for (JsonNode document : YAML.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll()) {
       String kind = document.path("apiVersion").asText() + "/" + document.path("kind").asText();
-      JsonNode patched = document;
-      if (kind.endsWith("/StatefulSet")) {
-        for (String patch : patches) {
-          patched = merge(patched, YAML.readTree(patch));
-        }
+      if (!kind.startsWith("keda.sh/")) {
+        resources.add(YAML.treeToValue(document, Objects.requireNonNull(KINDS.get(kind), kind)));
       }
-      resources.add(YAML.treeToValue(patched, Objects.requireNonNull(KINDS.get(kind), kind)));
     }
     return new Manifest(resources);
-  }
-
-  /** Null deletes a field. Lists of named objects merge by name, the patch's items first. */
-  private static JsonNode merge(JsonNode base, JsonNode patch) {
-    if (base instanceof ObjectNode object && patch.isObject()) {
-      for (Map.Entry<String, JsonNode> field : patch.properties()) {
-        if (field.getValue().isNull()) {
-          object.remove(field.getKey());
-        } else {
-          object.set(field.getKey(), merge(object.path(field.getKey()), field.getValue()));
-        }
-      }
-      return object;
-    }
-    if (!base.isArray() || !patch.path(0).has("name")) {
-      return patch;
-    }
-    Map<JsonNode, JsonNode> remaining = new LinkedHashMap<>();
-    base.forEach(item -> remaining.put(item.get("name"), item));
-    ArrayNode merged = YAML.createArrayNode();
-    for (JsonNode item : patch) {
-      JsonNode known = remaining.remove(item.get("name"));
-      merged.add(known == null ? item : merge(known, item));
-    }
-    return merged.addAll(remaining.values());
   }
 
   <T extends HasMetadata> T get(Class<T> kind, String name) {

@@ -61,7 +61,7 @@ final class ManifestTest {
             .getSpec()
             .getSelector()
             .getMatchLabels());
-    for (String name : List.of("starling", "starling-peers")) {
+    for (String name : List.of("starling", "starling-peers", "starling-sentinel")) {
       ServiceSpec service = manifest.get(Service.class, name).getSpec();
       assertEquals(labels, service.getSelector());
       service

@@ -13,6 +13,8 @@ import java.util.List;
  * @param clusterPort the port on which it speaks Redis Cluster
  * @param adminPort the port for operators
  * @param zone where it stands, as its operator named it; may be empty
+ * @param sentinelPort the port on which it answers as a Redis Sentinel; 0 for none
+ * @param replicaPort the port on which it reports the role of a replica; 0 for none
  */
 public record Member(
     NodeId nodeId,
@@ -21,7 +23,9 @@ public record Member(
     int clientPort,
     int clusterPort,
     int adminPort,
-    String zone) {
+    String zone,
+    int sentinelPort,
+    int replicaPort) {
   /** Characters in the longest name of a zone. */
   public static final int ZONE_LENGTH_MAX = 64;
 
@@ -30,6 +34,18 @@ public record Member(
       throw new IllegalArgumentException(
           "a zone name must have at most " + ZONE_LENGTH_MAX + " characters, not " + zone.length());
     }
+  }
+
+  /** A member without ports for Sentinel clients. */
+  public Member(
+      NodeId nodeId,
+      long incarnation,
+      PeerAddress address,
+      int clientPort,
+      int clusterPort,
+      int adminPort,
+      String zone) {
+    this(nodeId, incarnation, address, clientPort, clusterPort, adminPort, zone, 0, 0);
   }
 
   @Override

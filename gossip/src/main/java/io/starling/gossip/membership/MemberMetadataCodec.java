@@ -26,6 +26,8 @@ final class MemberMetadataCodec {
         .setClusterPort(member.clusterPort())
         .setAdminPort(member.adminPort())
         .setZone(member.zone())
+        .setSentinelPort(member.sentinelPort())
+        .setReplicaPort(member.replicaPort())
         .build()
         .toByteArray();
   }
@@ -56,7 +58,9 @@ final class MemberMetadataCodec {
         port(metadata.getClientPort()),
         port(metadata.getClusterPort()),
         port(metadata.getAdminPort()),
-        metadata.getZone());
+        metadata.getZone(),
+        port(metadata.getSentinelPort()),
+        port(metadata.getReplicaPort()));
   }
 
   private static int port(int port) {

@@ -6,6 +6,7 @@ import io.starling.gossip.transport.wire.Proof;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -27,7 +28,7 @@ final class SessionKeys {
   /** Null if a checksum is enough. */
   private final @Nullable PeerMac mac;
 
-  /** The keys under the second reading of the secret, if it has one. */
+  /** The keys under the next value of the secret: an earlier one, or another reading. */
   private final @Nullable SessionKeys alternative;
 
   private SessionKeys(
@@ -44,16 +45,21 @@ final class SessionKeys {
   }
 
   static SessionKeys derive(SharedSecret secret, Greeting dialer, Greeting acceptor) {
+    return derive(secret.values(), agreedMac(secret, dialer, acceptor), dialer, acceptor);
+  }
+
+  private static SessionKeys derive(
+      List<String> secrets, @Nullable PeerMac mac, Greeting dialer, Greeting acceptor) {
     byte[] salt = new byte[2 * NONCE_BYTES];
     System.arraycopy(dialer.nonce(), 0, salt, 0, NONCE_BYTES);
     System.arraycopy(acceptor.nonce(), 0, salt, NONCE_BYTES, NONCE_BYTES);
-    SharedSecret second = secret.alternative();
+    List<String> others = secrets.subList(1, secrets.size());
     return new SessionKeys(
-        hmac(salt).doFinal(secret.bytes()),
+        hmac(salt).doFinal(secrets.getFirst().getBytes(StandardCharsets.UTF_8)),
         hash(dialer, acceptor),
         dialer.checksLengths() && acceptor.checksLengths(),
-        agreedMac(secret, dialer, acceptor),
-        second == null ? null : derive(second, dialer, acceptor));
+        mac,
+        others.isEmpty() ? null : derive(others, mac, dialer, acceptor));
   }
 
   private static @Nullable PeerMac agreedMac(

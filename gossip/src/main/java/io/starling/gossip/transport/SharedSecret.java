@@ -1,6 +1,6 @@
 package io.starling.gossip.transport;
 
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,17 +8,16 @@ import org.jspecify.annotations.Nullable;
  * random: 128 bits or more.
  */
 public final class SharedSecret {
-  private final byte[] bytes;
-  private final @Nullable SharedSecret alternative;
+  /** Never empty. A dialer proves the first two, and an acceptor takes any. */
+  private volatile List<String> values;
 
-  private SharedSecret(String text, @Nullable SharedSecret alternative) {
-    this.bytes = text.getBytes(StandardCharsets.UTF_8);
-    this.alternative = alternative;
+  private SharedSecret(List<String> values) {
+    this.values = values;
   }
 
   /** The secret in an operator's file or variable; empty for a cluster without one. */
   public static SharedSecret of(String text) {
-    return new SharedSecret(text, null);
+    return new SharedSecret(List.of(text));
   }
 
   /**
@@ -31,7 +30,7 @@ public final class SharedSecret {
     if (legacy != null && (text.isEmpty() || legacy.isEmpty())) {
       throw new IllegalArgumentException("neither the secret nor its legacy form may be empty");
     }
-    return legacy == null ? of(text) : new SharedSecret(legacy, of(text));
+    return legacy == null ? of(text) : new SharedSecret(List.of(legacy, text));
   }
 
   /** No secret: anybody who reaches the port is a peer, so only loopback addresses may be bound. */
@@ -41,15 +40,23 @@ public final class SharedSecret {
 
   /** Whether there is none. */
   public boolean isEmpty() {
-    return bytes.length == 0;
+    return values.getFirst().isEmpty();
   }
 
-  @Nullable SharedSecret alternative() {
-    return alternative;
+  /**
+   * Changes the secret for the connections that are made from now on. Any thread.
+   *
+   * @param accepted the new value, the one before it, and any others that peers may still use
+   */
+  public void rotate(List<String> accepted) {
+    if (isEmpty() || accepted.isEmpty() || accepted.contains("")) {
+      throw new IllegalArgumentException("a secret can be neither added nor removed while running");
+    }
+    values = List.copyOf(accepted);
   }
 
-  byte[] bytes() {
-    return bytes;
+  List<String> values() {
+    return values;
   }
 
   @Override

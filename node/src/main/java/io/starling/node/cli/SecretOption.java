@@ -5,6 +5,7 @@ import io.starling.node.settings.Secret;
 import io.starling.node.settings.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,6 +30,28 @@ public final class SecretOption {
         String origin = file == null ? Setting.SECRET_FILE.variable() : "--secret-file";
         throw new CommandFailedException(origin + " " + e.getMessage());
       }
+    }
+    return secret == null ? null : secret.text();
+  }
+
+  /**
+   * For a command that keeps running: follows the file, and keeps its last value if it is
+   * unreadable.
+   */
+  public Supplier<@Nullable String> following() throws CommandFailedException {
+    String unused = text();
+    return () -> {
+      Path chosen = file == null ? fromEnvironment() : file;
+      return reread(chosen != null && Files.isRegularFile(chosen) ? chosen : null);
+    };
+  }
+
+  private synchronized @Nullable String reread(@Nullable Path regular) {
+    try {
+      Secret read = regular == null ? null : Secret.read(regular);
+      secret = read == null || read.text().isEmpty() ? secret : read;
+    } catch (InputException beingReplaced) {
+      // The nodes accept the previous secret for a while.
     }
     return secret == null ? null : secret.text();
   }

@@ -144,7 +144,7 @@ final class SimulatedPort implements PortInputs {
     all.add(new ScriptExtension(SimulatedServices.newScripting(), across, () -> false, node));
     all.add(blocked);
     all.addAll(
-        new PubSubService(broker, new MemoryCatalog(), across.level(), KeyspaceEvents.NONE)
+        new PubSubService(broker, broker, new MemoryCatalog(), across.level(), KeyspaceEvents.NONE)
             .extensions());
     all.add(new TrackingService(tracker, across.level(), random));
     return all;

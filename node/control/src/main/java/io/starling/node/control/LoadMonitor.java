@@ -175,6 +175,11 @@ public final class LoadMonitor {
     return operationsPerSecond;
   }
 
+  /** The command rate of the local primaries over the last interval. */
+  public double servedPerSecond() {
+    return tracker.commandsPerSecond();
+  }
+
   /** The higher of {@link #operationsPerSecond} and the command rate of the local primaries. */
   public double commandsPerSecond() {
     return Math.max(operationsPerSecond, tracker.commandsPerSecond());

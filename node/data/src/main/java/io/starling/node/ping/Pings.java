@@ -131,6 +131,12 @@ public final class Pings {
     }
   }
 
+  /** Whether a member has answered within some time. */
+  public synchronized boolean hasAnswered(NodeId member, Duration within, long nowNanos) {
+    Peer peer = peers.get(member);
+    return peer == null || nowNanos - peer.answeredAtNanos <= within.toNanos();
+  }
+
   public synchronized PeerExperience experience(Now now) {
     List<Ping> pings = new ArrayList<>();
     List<NodeId> silent = new ArrayList<>();

@@ -53,7 +53,7 @@ public final class AccessControl {
     return access;
   }
 
-  private void adopt(CatalogSnapshot snapshot) {
+  private synchronized void adopt(CatalogSnapshot snapshot) {
     if (!source.equals(snapshot.section(Section.USERS))) {
       source = snapshot.section(Section.USERS);
       AclUsers before = users;
@@ -61,6 +61,15 @@ public final class AccessControl {
       users = after;
       listeners.forEach(listener -> listener.accept(before, after));
     }
+  }
+
+  /**
+   * Replaces the passwords that the settings give the default user. Open connections stay.
+   *
+   * @param retired earlier ones that are still accepted
+   */
+  public synchronized void rotate(List<String> current, List<String> retired) {
+    users = users.rotated(Passwords.of(current), Passwords.of(retired), source);
   }
 
   public AclUsers users() {

@@ -31,11 +31,19 @@ public final class AclUsers {
   private record Known(byte[] source, AclUser user) {}
 
   private final Passwords configured;
+
+  /** Earlier values of the setting. They log in, but are in no rule, and so are never stored. */
+  private final Passwords retired;
+
   private final Map<String, Known> byName = new LinkedHashMap<>();
   private final boolean defaultIsUnrestricted;
 
   private AclUsers(
-      Passwords configured, SortedMap<String, byte[]> stored, Map<String, Known> previous) {
+      Passwords configured,
+      Passwords retired,
+      SortedMap<String, byte[]> stored,
+      Map<String, Known> previous) {
+    this.retired = retired;
     this.configured = configured;
     TreeMap<String, byte[]> sources = new TreeMap<>(stored);
     sources.putIfAbsent(DEFAULT, INITIAL_DEFAULT);
@@ -54,12 +62,20 @@ public final class AclUsers {
 
   /** Only the default user, with all permissions. */
   public static AclUsers initial(Passwords configured) {
-    return new AclUsers(configured, Collections.emptySortedMap(), Collections.emptyMap());
+    return new AclUsers(
+        configured, Passwords.NONE, Collections.emptySortedMap(), Collections.emptyMap());
   }
 
   /** The users of another snapshot. Only those that differ are parsed. */
   AclUsers in(CatalogSnapshot snapshot) {
-    return new AclUsers(configured, snapshot.section(Section.USERS), byName);
+    return new AclUsers(configured, retired, snapshot.section(Section.USERS), byName);
+  }
+
+  /** The same users with other passwords of the setting. */
+  AclUsers rotated(Passwords current, Passwords earlier, SortedMap<String, byte[]> stored) {
+    Map<String, Known> unchanged = new LinkedHashMap<>(byName);
+    unchanged.remove(DEFAULT);
+    return new AclUsers(current, earlier, stored, unchanged);
   }
 
   private static AclUser decode(String name, byte[] source, Passwords configured) {
@@ -109,7 +125,10 @@ public final class AclUsers {
 
   public boolean accept(String name, byte[] password) {
     AclUser user = get(name);
-    return (user == null || !user.enabled() ? Passwords.NONE : user.passwords()).accept(password);
+    if (user == null || !user.enabled()) {
+      return Passwords.NONE.accept(password);
+    }
+    return user.passwords().accept(password) || (name.equals(DEFAULT) && retired.accept(password));
   }
 
   /**

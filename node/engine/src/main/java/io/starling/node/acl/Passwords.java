@@ -33,6 +33,10 @@ public record Passwords(boolean acceptsAny, List<String> hashes) {
     return legacy == null ? current : current.plus(hash(legacy.getBytes(UTF_8)));
   }
 
+  static Passwords of(List<String> texts) {
+    return new Passwords(false, texts.stream().map(text -> hash(text.getBytes(UTF_8))).toList());
+  }
+
   /** Applies a rule that adds or removes a password or a hash. */
   Passwords with(String rule) {
     String operand = rule.substring(1);

@@ -119,4 +119,18 @@ class AccessControlTest {
     assertFalse(allows("u", "pfmerge other"));
     assertFalse(allows("u", "georadius own 0 0 1 m store own store other"));
   }
+
+  @Test
+  void aRetiredPasswordLogsInTheDefaultUserOnlyAndIsNeverStored() {
+    set("other", "on", ">own");
+    access.rotate(List.of("new"), List.of("configured"));
+    set("default", "-flushall");
+    assertTrue(access.users().accept("default", Words.bytes("new")));
+    assertTrue(access.users().accept("default", Words.bytes("configured")));
+    assertFalse(access.users().accept("other", Words.bytes("configured")));
+
+    access.rotate(List.of("new"), List.of());
+    assertFalse(access.users().accept("default", Words.bytes("configured")));
+    assertFalse(allows("default", "flushall"));
+  }
 }

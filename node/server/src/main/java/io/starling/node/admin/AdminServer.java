@@ -4,13 +4,15 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.SslContext;
 import io.starling.gossip.transport.EventLoops;
-import io.starling.node.settings.SecuritySettings;
+import io.starling.node.settings.SecuritySettings.AdminAuth;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -46,8 +48,8 @@ public final class AdminServer implements AutoCloseable {
   /** Listens and serves all routes at once; see {@link #listen} and {@link #serve}. */
   public static AdminServer start(
       InetSocketAddress address, String ownName, @Nullable String secret, AdminPorts ports) {
-    SecuritySettings security = new SecuritySettings(secret, null, null, null);
-    AdminServer server = listen(address, List.of(ownName), security, null);
+    List<String> secrets = Stream.ofNullable(secret).toList();
+    AdminServer server = listen(address, List.of(ownName), () -> secrets, AdminAuth.REMOTE, null);
     server.serve(ports);
     return server;
   }
@@ -57,14 +59,16 @@ public final class AdminServer implements AutoCloseable {
    *
    * @param address port 0 takes a free one
    * @param names the host names that requests may use
-   * @param security the secret, and which changes must show it
+   * @param secrets those that are accepted at each moment
+   * @param auth which changes must show one
    * @param tls null for plain HTTP
    * @throws UncheckedIOException if the address cannot be had
    */
   public static AdminServer listen(
       InetSocketAddress address,
       List<String> names,
-      SecuritySettings security,
+      Supplier<List<String>> secrets,
+      AdminAuth auth,
       @Nullable SslContext tls) {
     EventLoops.configure();
     LoopResources loops = LoopResources.create("admin", 1, true);
@@ -73,7 +77,7 @@ public final class AdminServer implements AutoCloseable {
             threads("admin-reader", AdminLimits.WORKERS),
             threads("admin-worker", AdminLimits.WORKERS),
             threads("admin-cluster", AdminLimits.CLUSTER_WORKERS));
-    AdminGate gate = new AdminGate(new RequestGuard(names, security));
+    AdminGate gate = new AdminGate(new RequestGuard(names, secrets, auth));
     HttpServer http =
         tls == null
             ? HttpServer.create()

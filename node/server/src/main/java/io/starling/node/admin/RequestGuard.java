@@ -2,14 +2,13 @@ package io.starling.node.admin;
 
 import io.netty.util.NetUtil;
 import io.starling.node.admin.AdminRequest.Headers;
-import io.starling.node.settings.SecuritySettings;
 import io.starling.node.settings.SecuritySettings.AdminAuth;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +30,17 @@ final class RequestGuard {
       List.of("/healthz", "/readyz", "/metrics", "/api/targets", "/api/scale");
 
   private final List<String> names;
-  private final List<String> secrets;
+  private final Supplier<List<String>> secrets;
   private final AdminAuth adminAuth;
 
   /**
    * @param names the host names of this node
+   * @param secrets those that are accepted at each moment
    */
-  RequestGuard(List<String> names, SecuritySettings security) {
+  RequestGuard(List<String> names, Supplier<List<String>> secrets, AdminAuth adminAuth) {
     this.names = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
-    this.secrets =
-        Stream.of(security.secret(), security.legacySecret()).flatMap(Stream::ofNullable).toList();
-    this.adminAuth = security.adminAuth();
+    this.secrets = secrets;
+    this.adminAuth = adminAuth;
   }
 
   /** The refusal of a request; empty: it is let in. */
@@ -79,7 +78,7 @@ final class RequestGuard {
   private boolean isExempt(RequestSource source) {
     return switch (source) {
       case DIRECT -> adminAuth == AdminAuth.REMOTE;
-      case OTHER_LOOPBACK -> secrets.isEmpty();
+      case OTHER_LOOPBACK -> secrets.get().isEmpty();
       case REMOTE -> false;
     };
   }
@@ -89,7 +88,7 @@ final class RequestGuard {
       return false;
     }
     byte[] shown = authorization.substring(SCHEME.length()).getBytes(StandardCharsets.UTF_8);
-    return secrets.stream()
+    return secrets.get().stream()
         .anyMatch(secret -> MessageDigest.isEqual(shown, secret.getBytes(StandardCharsets.UTF_8)));
   }
 

@@ -55,7 +55,7 @@ public final class ClientConnection implements ReplyStream.Listener {
   private final FailedWrites losses;
   private final PipelineEnd pipelineEnd;
   private final ConnectionClock clock;
-  private final ConnectionDrain draining = new ConnectionDrain();
+  private final ConnectionDrain draining;
   private final LoopMetrics metrics;
 
   private final Runnable sendAsScheduled = this::sendAsScheduled;
@@ -81,6 +81,7 @@ public final class ClientConnection implements ReplyStream.Listener {
     long now = port.nanoTime().getAsLong();
     this.port = port;
     this.socket = socket;
+    this.draining = new ConnectionDrain(this, port);
     this.tasks = loop.tasks;
     this.id = port.directory().nextId();
     this.metrics = loop.metrics;
@@ -260,6 +261,7 @@ public final class ClientConnection implements ReplyStream.Listener {
   public void onWritten(Reply reply) {
     if (reply instanceof Reply.Failure failure) {
       errors.onFailure(failure);
+      draining.onFailure(failure.code());
     } else {
       errors.onSuccesses(1);
     }
@@ -355,9 +357,7 @@ public final class ClientConnection implements ReplyStream.Listener {
     boolean nothingToDecode = inputEnded && mayTakeRequest() && (tookAll || input.size() == 0);
     if (answeredAll
         && !closing
-        && (ending
-            || nothingToDecode
-            || (nothingBegun && draining.isGoodAfter(session.lastCommand())))) {
+        && (ending || nothingToDecode || (nothingBegun && draining.isDue()))) {
       end();
       closing = true;
       socket.closeAfterOutput(inputEnded);
@@ -470,20 +470,8 @@ public final class ClientConnection implements ReplyStream.Listener {
     tasks.execute(() -> abort(reason));
   }
 
-  /** Closes the connection at a good moment; see {@link ConnectionDrain}. */
-  void drain() {
-    tasks.execute(this::beginDrain);
-    schedule(this::part, ConnectionDrain.TIMEOUT);
-  }
-
-  private void beginDrain() {
-    draining.begin(!replies.isIdle());
-    send();
-  }
-
-  private void part() {
-    end();
-    send();
+  ConnectionDrain draining() {
+    return draining;
   }
 
   /** Closes the connection if it has been silent, or slow, for too long. */

@@ -73,7 +73,7 @@ public final class ClientPorts implements AutoCloseable {
 
   private final IoEventLoopGroup loops;
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
-  private final ClientDirectory directory = new ClientDirectory();
+  private final ClientDirectory directory;
   private final MemoryBudget memory;
   private final IdentityHashMap<Executor, ClientLoop> shared = new IdentityHashMap<>();
   private final ClientStatistics statistics;
@@ -89,7 +89,7 @@ public final class ClientPorts implements AutoCloseable {
    *
    * @param loops as {@link EventLoops} opens them; not closed by this class
    * @param settings in force at each moment
-   * @param random for RANDOMKEY; any thread
+   * @param random for RANDOMKEY and client ids; any thread
    */
   public ClientPorts(
       CommandStatistics commands,
@@ -98,6 +98,7 @@ public final class ClientPorts implements AutoCloseable {
       Supplier<ConnectionSettings> settings,
       RandomGenerator random) {
     this.loops = loops;
+    this.directory = ClientDirectory.withRandomIds(random);
     this.memory = node.memory();
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
     this.statistics = new ClientStatistics(node.facts()::keyEvents, node.metrics(), commands);
@@ -127,7 +128,7 @@ public final class ClientPorts implements AutoCloseable {
         new SpanningCommands(node.router(), node.across().runner(), node.level(), System::nanoTime);
     KeyRouting keys =
         switch (mode) {
-          case PLAIN -> new AnyKeyRouting(spanning);
+          case PLAIN, REPLICA, SENTINEL -> new AnyKeyRouting(spanning);
           case CLUSTER -> new RedirectingRouting(view, scans);
         };
     WholeKeyspace keyspace =
@@ -152,7 +153,7 @@ public final class ClientPorts implements AutoCloseable {
             .all());
     Map<String, ConnectionCommand> ofCluster =
         new HashMap<>(new ClusterCommands(view, keyspace, node.clusterPort()).all());
-    if (mode == PortMode.PLAIN) {
+    if (mode != PortMode.CLUSTER) {
       // StackExchange.Redis takes who answers CLUSTER NODES for a cluster, and leaves this port.
       ofCluster.replaceAll((name, command) -> answering((connection, arguments) -> NO_CLUSTER));
     }
@@ -226,6 +227,10 @@ public final class ClientPorts implements AutoCloseable {
                     settings.get().latency()));
   }
 
+  public ClientDirectory directory() {
+    return directory;
+  }
+
   /** What clients did so far. */
   public ClientStatistics statistics() {
     return statistics;
@@ -233,7 +238,7 @@ public final class ClientPorts implements AutoCloseable {
 
   /**
    * Accepts no more clients. Every request that was taken is answered; each connection is closed at
-   * a moment that suits its client, within about two seconds unless a reply takes longer.
+   * a moment that suits its client, within a few seconds unless a reply takes longer.
    *
    * @return completed when the last client is gone; whoever cannot wait for that calls {@link
    *     #close}

@@ -13,6 +13,7 @@ import io.starling.node.client.connection.Session;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.client.reply.PendingReply;
+import io.starling.node.client.sentinel.SentinelPortRule;
 import io.starling.node.client.transaction.Transactions;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
@@ -94,8 +95,9 @@ public final class CommandDispatch {
     this.extensions =
         Stream.concat(Stream.of(transactions, node.across()), node.extensions().stream()).toList();
     this.checks =
-        extensions.stream()
-            .flatMap(extension -> extension.checks().stream())
+        Stream.concat(
+                SentinelPortRule.checksOf(mode),
+                extensions.stream().flatMap(extension -> extension.checks().stream()))
             .toArray(ConnectionExtension.Check[]::new);
     Map<String, ConnectionCommand> byName = new TreeMap<>(new GreetingCommands(mode).all());
     byName.putAll(ClientCommands.all(level));

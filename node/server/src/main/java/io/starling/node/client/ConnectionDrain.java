@@ -1,42 +1,97 @@
 package io.starling.node.client;
 
+import io.starling.node.client.transaction.Transactions;
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.spec.Trait;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses when to close a client connection during shutdown. A server cannot ask a Redis client to
- * reconnect elsewhere, and a client whose request races with the close cannot know that it was not
- * applied. The connection is therefore closed when the client is least likely to be sending:
+ * Chooses when to close a connection whose client should use another node. A client whose request
+ * races with the close cannot know that it was not applied. The connection is therefore closed when
+ * the client is least likely to be sending:
  *
  * <ul>
  *   <li>after the reply to a key command, if no further input has arrived. A synchronous client has
  *       nothing in flight then, and loses nothing if it checks the connection before sending;
  *   <li>not after PING, HELLO, CLIENT and the like, which clients use to validate a connection just
- *       before using it;
+ *       before using it, and not within a transaction;
  *   <li>after {@link #TIMEOUT} if the client is idle or never pauses. Requests already accepted are
  *       still answered.
  * </ul>
  *
- * <p>Used on the connection's event loop.
+ * <p>A client that was told to move closes the connection itself. Used on the connection's event
+ * loop, unless noted.
  */
 final class ConnectionDrain {
+
   /** Longer than all but the rarest callers pause; short beside the time a restart takes. */
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+  /** The time that a stop leaves a client that was told to move. */
+  static final Duration MOVE_TIMEOUT = Duration.ofSeconds(2);
+
+  /** While the node runs on, a transaction may outlast so many timeouts. */
+  private static final int TIMEOUTS_MAX = 10;
+
+  private final ClientConnection connection;
+  private final ClientPort port;
   private boolean wanted;
   private boolean requested;
+  private boolean moving;
 
-  /**
-   * From now on the connection is to be closed.
-   *
-   * @param underWay whether a reply is still to come
-   */
-  void begin(boolean underWay) {
+  ConnectionDrain(ClientConnection connection, ClientPort port) {
+    this.connection = connection;
+    this.port = port;
+  }
+
+  /** Begins after a delay, for a node that stops. Any thread. */
+  void beforeStop(Duration delay) {
+    connection.schedule(
+        () -> {
+          if (moving) {
+            connection.schedule(() -> closeAfter(0), MOVE_TIMEOUT);
+          } else {
+            begin(0);
+          }
+        },
+        delay);
+  }
+
+  /** Begins now, for a node that runs on. */
+  void begin() {
+    interruptWait(/* notified= */ false);
+    begin(TIMEOUTS_MAX);
+  }
+
+  private void begin(int furtherTimeouts) {
     wanted = true;
-    requested = underWay;
+    requested = connection.handle().waitingCount() > 0;
+    connection.schedule(() -> closeAfter(furtherTimeouts), TIMEOUT);
+    connection.resume();
+  }
+
+  private void closeAfter(int furtherTimeouts) {
+    if (furtherTimeouts > 0 && isInTransaction()) {
+      connection.schedule(() -> closeAfter(furtherTimeouts - 1), TIMEOUT);
+    } else {
+      connection.end();
+      interruptWait(/* notified= */ false);
+      connection.resume();
+    }
+  }
+
+  /** The client was told to move. It does so once its requests are answered. */
+  void onMoving() {
+    moving = true;
+    interruptWait(/* notified= */ true);
+  }
+
+  private void interruptWait(boolean notified) {
+    port.dispatch()
+        .extensions()
+        .forEach(extension -> extension.onSentAway(connection.handle(), notified));
   }
 
   /** A request was taken. */
@@ -44,15 +99,27 @@ final class ConnectionDrain {
     requested = true;
   }
 
-  /**
-   * Whether this is a good moment, given that every request was answered.
-   *
-   * @param last the latest command; null before the first
-   */
-  boolean isGoodAfter(@Nullable Command last) {
-    return wanted
-        && requested
-        && last != null
-        && (!(last.scope() instanceof ExecutionScope.ByConnection) || last.has(Trait.EXEC));
+  /** Most Sentinel clients look for another node only when their connection ends. */
+  void onFailure(ErrorCode code) {
+    boolean unserved = code == ErrorCode.CLUSTERDOWN || code == ErrorCode.UNKNOWN;
+    if (unserved && port.directory().isCutOff() && port.dispatch().mode().servesAnyKey()) {
+      connection.end();
+    }
+  }
+
+  /** Whether this is a good moment, given that every request was answered. */
+  boolean isDue() {
+    if (!wanted || !requested) {
+      return false;
+    }
+    Command last = connection.session().lastCommand();
+    return last != null
+        && (!(last.scope() instanceof ExecutionScope.ByConnection) || last.has(Trait.EXEC))
+        && !isInTransaction();
+  }
+
+  private boolean isInTransaction() {
+    return connection.session().transaction() != null
+        || Transactions.watchedKeys(connection.handle()) > 0;
   }
 }

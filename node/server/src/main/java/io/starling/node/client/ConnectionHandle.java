@@ -137,6 +137,17 @@ record ConnectionHandle(
   }
 
   @Override
+  public void drain() {
+    connection.draining().begin();
+  }
+
+  @Override
+  public void pushMove(Reply message) {
+    connection.push(message);
+    connection.draining().onMoving();
+  }
+
+  @Override
   public long id() {
     return connection.id();
   }

@@ -174,7 +174,7 @@ final class GreetingCommands {
             Reply.Bulk.of("mode"),
             Reply.Bulk.of(mode.redisName()),
             Reply.Bulk.of("role"),
-            Reply.Bulk.of("master"),
+            Reply.Bulk.of(role()),
             Reply.Bulk.of("modules"),
             new Reply.Array(List.of()));
     String zone = connection.settings().zone();
@@ -183,6 +183,14 @@ final class GreetingCommands {
             ? List.of()
             : List.of(Reply.Bulk.of("availability_zone"), Reply.Bulk.of(zone));
     return new Reply.Pairs(Stream.concat(fields.stream(), place.stream()).toList());
+  }
+
+  private String role() {
+    return switch (mode) {
+      case PLAIN, CLUSTER -> "master";
+      case REPLICA -> "replica";
+      case SENTINEL -> "sentinel";
+    };
   }
 
   /** Whether a name keeps to what CLIENT LIST can show. */

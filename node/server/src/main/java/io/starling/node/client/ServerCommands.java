@@ -2,6 +2,8 @@ package io.starling.node.client;
 
 import static io.starling.node.client.connection.ConnectionCommand.answering;
 
+import io.starling.node.client.cluster.ClusterNode;
+import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.PortMode;
@@ -20,6 +22,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -57,6 +60,7 @@ final class ServerCommands {
   private final ConfigCommand config;
 
   private final InstantSource wallClock;
+  private final ClusterView cluster;
 
   ServerCommands(
       PortMode mode,
@@ -70,6 +74,7 @@ final class ServerCommands {
     this.config = new ConfigCommand(node.parameters());
 
     this.wallClock = wallClock;
+    this.cluster = node.cluster();
   }
 
   Map<String, ConnectionCommand> all() {
@@ -85,7 +90,7 @@ final class ServerCommands {
                 "config|resetstat",
                 ConnectionCommand.inOrder(answering(ServerCommands::resetStatistics))),
             Map.entry("info", ConnectionCommand.inOrder(this::info)),
-            Map.entry("role", answering((connection, arguments) -> ROLE)),
+            Map.entry("role", answering((connection, arguments) -> role())),
             Map.entry("time", answering((connection, arguments) -> time())),
             Map.entry("module|list", answering((connection, arguments) -> Reply.EMPTY_ARRAY)),
             Map.entry(
@@ -123,9 +128,11 @@ final class ServerCommands {
     int maxclients = connection.settings().limits().maxclients();
     int number =
         connection.localAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
-    AtPort port = new AtPort(mode.redisName(), number, maxclients, connection.settings().latency());
+    AtPort port =
+        new AtPort(
+            mode.redisName(), number, maxclients, connection.settings().latency(), replication());
     Predicate<String> selected = InfoReport.selection(arguments);
-    if (selected.test("keyspace")) {
+    if (mode != PortMode.SENTINEL && selected.test("keyspace")) {
       census.count(
           keys ->
               connection.schedule(
@@ -133,6 +140,39 @@ final class ServerCommands {
     } else {
       reply.receive(info.answer(port, selected, null));
     }
+  }
+
+  /** The replica port gives this node's plain port as its master. */
+  private Optional<ClusterNode> master() {
+    return mode == PortMode.REPLICA ? cluster.ownNode() : Optional.empty();
+  }
+
+  private Reply role() {
+    return master()
+        .<Reply>map(
+            node ->
+                Reply.array(
+                    Reply.Bulk.of("slave"),
+                    Reply.Bulk.of(node.host()),
+                    Reply.number(node.ports().plain()),
+                    Reply.Bulk.of("connected"),
+                    Reply.number(0)))
+        .orElse(ROLE);
+  }
+
+  private List<String> replication() {
+    return master()
+        .map(
+            node ->
+                List.of(
+                    "role:slave",
+                    "master_host:" + node.host(),
+                    "master_port:" + node.ports().plain(),
+                    "master_link_status:up",
+                    "master_sync_in_progress:0",
+                    "slave_read_only:0",
+                    "connected_slaves:0"))
+        .orElse(InfoReport.MASTER);
   }
 
   private static Reply resetStatistics(Connection connection, List<byte[]> arguments) {

@@ -10,17 +10,22 @@ import io.starling.node.client.connection.ClusterPortRules;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.LevelGate;
+import io.starling.node.client.export.LastBackup;
 import io.starling.node.client.export.LoadHistoryExtension;
 import io.starling.node.client.export.RdbExport;
 import io.starling.node.client.export.SyncExtension;
 import io.starling.node.client.io.IdleThread;
 import io.starling.node.client.io.NettyLoop;
 import io.starling.node.client.limits.MemoryBudget;
+import io.starling.node.client.moving.ClientMover;
+import io.starling.node.client.moving.MaintenanceNotices;
+import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.pubsub.PubSubService;
 import io.starling.node.client.script.ScriptExtension;
 import io.starling.node.client.server.Parameter;
 import io.starling.node.client.server.ServerFacts;
 import io.starling.node.client.tracking.TrackingService;
+import io.starling.node.control.Controller;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.heap.HeapSize;
@@ -40,7 +45,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** Wires the two Redis ports: the extensions of a connection, and the parameters of CONFIG. */
+/** Wires the Redis ports: the extensions of a connection, and the parameters of CONFIG. */
 final class ClientServer {
   private final NodeParts parts;
   private final NodeServices services;
@@ -56,6 +61,9 @@ final class ClientServer {
   private final ImportHold importHold;
   private final SentinelService sentinel;
   private final ClientPorts ports;
+  private final ClientMover mover = new ClientMover();
+  private final ClientDepartures departures;
+  private final ClientShedding shedding;
 
   ClientServer(NodeParts parts, DataPlane data, ControlPlane control, SecureRandom random) {
     DataDisk disk = parts.disk();
@@ -63,9 +71,15 @@ final class ClientServer {
     this.parts = parts;
     this.services = data.services();
 
+    Broker ofSentinel =
+        Broker.local(disk.level(), new NettyLoop(parts.eventLoops().iterator().next()));
     this.pubSub =
         new PubSubService(
-            data.broker(), services.catalog(), disk.level(), parts.settings().keyspaceEvents());
+            data.broker(),
+            ofSentinel,
+            services.catalog(),
+            disk.level(),
+            parts.settings().keyspaceEvents());
     new PubSubLink(parts.transport()).start(data.broker(), disk.nodeId(), parts.membership());
     this.tracking = new TrackingService(data.tracker(), disk.level(), random);
     this.memory = new MemoryBudget(HeapSize.ofProcess().usableBytes(), services.memory());
@@ -97,7 +111,10 @@ final class ClientServer {
     this.blocked = startBlockedClients(random.nextLong());
     this.importHold = new ImportHold(data.catalog(), data.clock(), parts.quota(), data.clock());
     importHold.start(parts.eventLoops().iterator().next(), blocked::recheckAll);
-    this.sentinel = new SentinelService(parts, control.loop().controller(), cluster, data.broker());
+    Controller controller = control.loop().controller();
+    this.sentinel =
+        new SentinelService(
+            parts, controller, cluster, data.broker(), ofSentinel, services.catalog());
     this.ports =
         new ClientPorts(
             data.commands(),
@@ -105,6 +122,11 @@ final class ClientServer {
             parts.eventLoops(),
             settings::connections,
             new SplittableRandom(random.nextLong()));
+    this.departures =
+        new ClientDepartures(parts, controller.placement(), cluster, ports.directory(), mover);
+    this.shedding =
+        new ClientShedding(
+            parts, controller, sentinel, services.catalog(), ports.directory(), mover);
     ports.offerToScripts(services.queries()::put, parts.settings().network().port());
     pubSub.offerToScripts(services.queries()::put);
   }
@@ -113,7 +135,9 @@ final class ClientServer {
     return Stream.of(
             pubSub.info(),
             tracking.info(),
-            List.of(new ServerFacts.Section("Clients", blocked.info())))
+            List.of(
+                new ServerFacts.Section("Clients", blocked.info()),
+                new ServerFacts.Section("Sentinel", sentinel.commands().info())))
         .flatMap(List::stream)
         .toList();
   }
@@ -175,13 +199,19 @@ final class ClientServer {
                 parts.loops().transactions(),
                 services.scripting(),
                 services.access(),
-                history::save)));
+                history::save),
+            lastBackup()));
     all.add(new LoadHistoryExtension(history::restore));
     all.addAll(pubSub.extensions());
-    all.add(sentinel.extension());
+    all.add(sentinel.commands());
+    all.add(new MaintenanceNotices(cluster, parts.settings().clientMoves().notifies()));
     all.add(tracking);
     all.add(importHold);
     return all;
+  }
+
+  private LastBackup lastBackup() {
+    return new LastBackup(services.catalog(), parts.clock());
   }
 
   private List<Parameter> parameters(ControlPlane control) {
@@ -217,17 +247,41 @@ final class ClientServer {
         "argument.memory.waiting",
         "Connections that queue for memory for their arguments.",
         memory.arguments()::waitingCount);
+    metrics.gauge(
+        "backup.age.seconds",
+        "Age of the cluster's newest backup; +Inf before the first.",
+        lastBackup()::ageSeconds);
+    metrics.total(
+        "clients.moved",
+        "Connections that were told to move to another node.",
+        mover::notifiedCount);
+    metrics.total(
+        "clients.drained",
+        "Connections that were closed for maintenance, a risk of failure, load or a partition.",
+        mover::closedCount);
     metrics.totals(
         "acl.denials", "Refused logins and commands.", "reason", services.access().log()::totals);
   }
 
-  /** Opens both ports. */
+  /** Opens the ports. */
   void listen(NodeTls tls) throws IOException {
     settings.bind(ports, tls.forClients().orElse(null));
   }
 
+  /** Runs in the control thread. */
+  void tick() {
+    sentinel.tick();
+    long now = System.nanoTime();
+    departures.tick(now);
+    shedding.tick(now);
+  }
+
   SentinelService sentinel() {
     return sentinel;
+  }
+
+  ClientDepartures departures() {
+    return departures;
   }
 
   ClientPorts ports() {

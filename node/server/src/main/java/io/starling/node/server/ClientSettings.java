@@ -92,10 +92,14 @@ final class ClientSettings {
     NetworkSettings network = settings.network();
     bind(ports, PortMode.PLAIN, network.port(), tls);
     bind(ports, PortMode.CLUSTER, network.clusterPort(), tls);
+    bind(ports, PortMode.SENTINEL, network.sentinelPorts().sentinel(), tls);
+    bind(ports, PortMode.REPLICA, network.sentinelPorts().replica(), tls);
   }
 
   private void bind(ClientPorts ports, PortMode mode, int port, @Nullable SslContext tls)
       throws IOException {
-    int unused = ports.bind(new ClientListener(mode, settings.network().bind(), port, tls));
+    if (port != 0) {
+      int unused = ports.bind(new ClientListener(mode, settings.network().bind(), port, tls));
+    }
   }
 }

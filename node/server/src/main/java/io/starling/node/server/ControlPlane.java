@@ -208,14 +208,8 @@ final class ControlPlane {
     long deadlineNanos = System.nanoTime() + stopLimit.toNanos() - stopLimit.toNanos() / 3;
     picture.stopping();
     Duration notice = weight.announceStop();
-    PlacementReconciler placement = controller.placement();
     new GracefulShutdown(
-            self,
-            placement,
-            leavers,
-            parts.membership(),
-            parts.configurations(),
-            node -> placement.leaveOf(node).isLeaving())
+            self, controller.placement(), leavers, parts.membership(), parts.configurations())
         .run(notice, deadlineNanos);
   }
 

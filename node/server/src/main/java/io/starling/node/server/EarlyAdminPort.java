@@ -23,11 +23,13 @@ final class EarlyAdminPort implements AutoCloseable {
 
   private final NodeSettings settings;
   private final NodeTls tls;
+  private final NodeSecrets secrets;
   private @Nullable AdminServer server;
   private boolean kept;
 
   private EarlyAdminPort(NodeSettings settings) throws IOException {
     this.settings = settings;
+    this.secrets = new NodeSecrets(settings.security());
     this.tls =
         new NodeTls(settings.security(), !settings.network().seeds().isEmpty(), Instant.now());
   }
@@ -58,7 +60,8 @@ final class EarlyAdminPort implements AutoCloseable {
           AdminServer.listen(
               new InetSocketAddress(network.bind(), network.adminPort()),
               Stream.concat(Stream.of(network.advertise()), network.adminHosts().stream()).toList(),
-              settings.security(),
+              secrets::forAdmin,
+              settings.security().adminAuth(),
               tls.forAdmin().orElse(null));
     }
     return server;
@@ -69,14 +72,22 @@ final class EarlyAdminPort implements AutoCloseable {
     return tls;
   }
 
-  /** The node has started and closes the server itself. */
+  NodeSecrets secrets() {
+    return secrets;
+  }
+
+  /** The node has started, and closes the server and the secrets itself. */
   void keepOpen() {
     kept = true;
   }
 
   @Override
   public void close() {
-    if (server != null && !kept) {
+    if (kept) {
+      return;
+    }
+    secrets.close();
+    if (server != null) {
       server.close();
     }
   }

@@ -27,12 +27,15 @@ final class FreePorts {
     require(network.bind(), network.clusterPort(), Setting.CLUSTER_PORT);
     require(network.bind(), network.peerPort(), Setting.PEER_PORT);
     require(network.bind(), network.adminPort(), Setting.ADMIN_PORT);
-    if (network.agentPort() != 0) {
-      require(network.bind(), network.agentPort(), Setting.AGENT_PORT);
-    }
+    require(network.bind(), network.agentPort(), Setting.AGENT_PORT);
+    require(network.bind(), network.sentinelPorts().sentinel(), Setting.SENTINEL_PORT);
+    require(network.bind(), network.sentinelPorts().replica(), Setting.REPLICA_PORT);
   }
 
   private static void require(InetAddress bind, int port, Setting setting) throws IOException {
+    if (port == 0) {
+      return;
+    }
     StandardProtocolFamily family =
         bind instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
     try (SocketChannel probe = SocketChannel.open(family)) {

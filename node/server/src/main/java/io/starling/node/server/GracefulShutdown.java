@@ -5,26 +5,24 @@ import io.starling.gossip.membership.Membership;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.control.placement.StopQuorum;
 import io.starling.node.controlloop.Leavers;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands this node's primary roles to other nodes before it stops.
- *
- * @param leaving whether a given node is also leaving
+ * Hands this node's primary roles to other nodes before it stops, and the copies without which a
+ * segment would lose its majority.
  */
 record GracefulShutdown(
     NodeId self,
     PlacementReconciler reconciler,
     Leavers leavers,
     Membership membership,
-    KnownConfigurations configurations,
-    Predicate<NodeId> leaving) {
+    KnownConfigurations configurations) {
   private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
   private static final int LOOK_AGAIN_MILLIS = 20;
 
@@ -44,7 +42,7 @@ record GracefulShutdown(
     try {
       while (System.nanoTime() - deadlineNanos < 0
           && membership.members().stream().map(Member::nodeId).anyMatch(this::mayTakeOver)
-          && configurations.primariesOf(self) > 0) {
+          && (configurations.primariesOf(self) > 0 || neededCopies() > 0)) {
         TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MILLIS);
       }
       long now = System.nanoTime();
@@ -53,9 +51,20 @@ record GracefulShutdown(
       Thread.currentThread().interrupt();
     }
     LOG.info("Stopping while still primary for {} segment(s)", configurations.primariesOf(self));
+    long needed = neededCopies();
+    if (needed > 0) {
+      LOG.warn(
+          "{} segment(s) lose their majority until a stopped node returns; raise stop-timeout, or drain nodes before stopping several",
+          needed);
+    }
+  }
+
+  private long neededCopies() {
+    return StopQuorum.of(membership.members(), reconciler::leaveOf)
+        .waitingAt(self, configurations.members());
   }
 
   private boolean mayTakeOver(NodeId node) {
-    return !node.equals(self) && !leaving.test(node);
+    return !node.equals(self) && !reconciler.leaveOf(node).isLeaving();
   }
 }

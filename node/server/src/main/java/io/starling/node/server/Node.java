@@ -40,6 +40,7 @@ public final class Node implements RunningNode {
   private final SecureRandom random = new SecureRandom();
   private final NodeExit exit;
   private final NodeTls tls;
+  private final NodeSecrets secrets;
   private final AdminServer admin;
   private final ClusterEntry entry;
   private final DataPlane data;
@@ -55,6 +56,7 @@ public final class Node implements RunningNode {
       throws StartRefusedException, IOException, InterruptedException {
     this.exit = exit;
     this.tls = adminPort.tls();
+    this.secrets = adminPort.secrets();
     OwnHostName.requireResolvable();
     HeapSize.ofProcess().warning().ifPresent(LOG::warn);
     NodeStorage storage = NodeStorage.open(given, random, exit);
@@ -63,16 +65,22 @@ public final class Node implements RunningNode {
     NodeMetrics metrics = new NodeMetrics(eventLoops);
     this.admin = adminPort.require();
     tls.watch();
+    secrets.watch();
 
     admin.starting("looking for the cluster");
     this.entry =
         ClusterEntry.enter(
-            given, disk, eventLoops, WireSettings.peers(given, tls), admin::starting);
+            given,
+            disk,
+            eventLoops,
+            WireSettings.peers(given, tls, secrets.forPeers()),
+            admin::starting);
 
     admin.starting("opening segments");
     NodeSettings settings = given.inClusterOf(entry.facts().replicas(), entry.facts().levels());
     LoopListener listener = new LoopListener(this::happened, this::loadChanged, disk, exit);
     this.data = new DataPlane(settings, storage, entry, eventLoops, metrics, listener, random);
+    secrets.serve(data.services().access());
     Member self =
         WireSettings.member(
             settings, disk.nodeId(), entry.incarnation(), entry.transport().address());
@@ -173,7 +181,7 @@ public final class Node implements RunningNode {
   }
 
   private void afterTick() {
-    clients.sentinel().tick();
+    clients.tick();
     lineage.tick(control.loop().controller().health().ailment() == Ailment.DISK);
     if (lineage.isClone()) {
       stopAsExcluded(ExclusionMarker.CLONED);
@@ -229,12 +237,14 @@ public final class Node implements RunningNode {
     rehearsal.cancel();
     clients.sentinel().announceStop();
     control.handOver(limit);
+    clients.departures().beforeStop();
     data.snapshots().stop();
     clients.ports().drainWithin(Duration.ofNanos(deadline - System.nanoTime()));
     lineage.publishNow();
     control.stop();
     admin.close();
     tls.close();
+    secrets.close();
     clients.ports().close();
     closeData();
     rehearsal.awaitEnd(Duration.ofSeconds(1));

@@ -10,6 +10,7 @@ import io.starling.node.settings.DurabilitySettings.Durability;
 import io.starling.node.settings.HostAndPort;
 import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
+import io.starling.node.settings.SentinelPorts;
 import io.starling.node.settings.Setting;
 import io.starling.node.settings.TlsFiles;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class NodeParameters {
                 fixed(Setting.SCALE_LEAD_TIME, millis(settings.scaling().leadTime())),
                 fixed(Setting.SCALE_IN_DELAY, millis(settings.scaling().scaleInDelay()))),
             List.of(fixed(Setting.KEY_PATTERNS, settings.keyPatterns())),
-            List.of(fixed(Setting.SENTINEL_NAMES, settings.sentinelNames())),
+            clientMoves(settings),
             clusterPort(settings.clusterPort()),
             process(settings))
         .flatMap(List::stream)
@@ -74,6 +75,18 @@ final class NodeParameters {
             network.seeds().stream().map(HostAndPort::toString).collect(Collectors.joining(","))),
         fixed(Setting.BOOTSTRAP_EXPECT, network.bootstrapExpect()),
         fixed(Setting.ZONE, network.zone()));
+  }
+
+  private static List<Parameter> clientMoves(NodeSettings settings) {
+    SentinelPorts ports = settings.network().sentinelPorts();
+    return List.of(
+        fixed(Setting.SENTINEL_NAMES, settings.sentinelNames()),
+        fixed(Setting.SENTINEL_PORT, ports.sentinel()),
+        fixed(Setting.REPLICA_PORT, ports.replica()),
+        fixed(Setting.ADVERTISE_SENTINEL_PORT, ports.advertisedSentinel()),
+        fixed(Setting.ADVERTISE_REPLICA_PORT, ports.advertisedReplica()),
+        fixed(Setting.MAINT_NOTIFICATIONS, written(settings.clientMoves().notifies())),
+        fixed(Setting.CLOSE_FOR_LOAD, settings.clientMoves().closesForLoad() ? "yes" : "no"));
   }
 
   private static List<Parameter> tls(

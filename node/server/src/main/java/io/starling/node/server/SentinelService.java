@@ -3,11 +3,13 @@ package io.starling.node.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.gossip.status.NodeStatus;
+import io.starling.node.catalog.Catalog;
 import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.cluster.ClusterView;
-import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.pubsub.Broker;
+import io.starling.node.client.sentinel.NamePins;
 import io.starling.node.client.sentinel.SentinelCommands;
+import io.starling.node.client.sentinel.SentinelEvents;
 import io.starling.node.client.sentinel.ServiceDirectory;
 import io.starling.node.command.Effect;
 import io.starling.node.control.Controller;
@@ -35,20 +37,37 @@ final class SentinelService {
   private final Controller controller;
   private final ClusterView cluster;
   private final Broker broker;
+  private final Broker ofPort;
   private final ServiceDirectory directory;
+  private final SentinelEvents events;
+  private volatile NamePins pins = NamePins.NONE;
   private final SentinelCommands commands;
 
   private boolean served;
   private long trustedUntilNanos = System.nanoTime();
   private boolean stopping;
 
-  SentinelService(NodeParts parts, Controller controller, ClusterView cluster, Broker broker) {
+  /**
+   * @param ofPort has the channels of the Sentinel port
+   */
+  SentinelService(
+      NodeParts parts,
+      Controller controller,
+      ClusterView cluster,
+      Broker broker,
+      Broker ofPort,
+      Catalog catalog) {
+    this.ofPort = ofPort;
     this.parts = parts;
     this.controller = controller;
     this.cluster = cluster;
     this.broker = broker;
     this.directory = new ServiceDirectory(parts.settings().sentinelNames().names());
-    this.commands = new SentinelCommands(directory, cluster);
+    this.events = new SentinelEvents(directory);
+    this.commands =
+        new SentinelCommands(
+            directory, cluster, parts.settings().network().sentinelPorts().sentinel() != 0);
+    catalog.watch(snapshot -> pins = NamePins.in(snapshot));
     broker.reserve(this::mayRedirect);
   }
 
@@ -63,8 +82,12 @@ final class SentinelService {
                 .contains(new String(publication.message(), UTF_8).split(" ", 2)[0]));
   }
 
-  ConnectionExtension extension() {
+  SentinelCommands commands() {
     return commands;
+  }
+
+  ServiceDirectory directory() {
+    return directory;
   }
 
   /** Sends clients elsewhere while this node still serves them. */
@@ -86,7 +109,16 @@ final class SentinelService {
                 node, (self && stopping) || controller.placement().leaveOf(node.id()).isLeaving()));
       }
     }
-    directory.update(candidates, now).forEach(this::announce);
+    List<ServiceDirectory.Switch> switches = directory.update(candidates, pins, now);
+    switches.forEach(this::announce);
+    for (SentinelEvents.Event event : events.of(switches)) {
+      ofPort.announce(
+          new Effect.Publication(
+              event.channel().getBytes(UTF_8),
+              event.message().getBytes(UTF_8),
+              /* sharded= */ false),
+          /* toPatterns= */ true);
+    }
   }
 
   /** Whether a node and a primary both report that the other does not answer. */

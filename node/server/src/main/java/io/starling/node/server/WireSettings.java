@@ -26,16 +26,14 @@ final class WireSettings {
     return network.seeds().stream().map(seed -> new PeerAddress(seed.host(), seed.port())).toList();
   }
 
-  static PeerSettings peers(NodeSettings settings, NodeTls tls) {
+  static PeerSettings peers(NodeSettings settings, NodeTls tls, SharedSecret secret) {
     NetworkSettings network = settings.network();
-    String secret = settings.security().secret();
+
     PeerSettings peers =
         PeerSettings.of(
                 new PeerAddress(network.bind().getHostAddress(), network.peerPort()),
                 new PeerAddress(network.advertise(), network.advertisedPorts().peerPort()),
-                secret == null
-                    ? SharedSecret.none()
-                    : SharedSecret.of(secret, settings.security().legacySecret()))
+                secret)
             .withMac(settings.security().peerMac());
     return tls.forPeers().map(peers::withTls).orElse(peers);
   }
@@ -63,6 +61,8 @@ final class WireSettings {
         network.advertisedPorts().port(),
         network.advertisedPorts().clusterPort(),
         network.advertisedPorts().adminPort(),
-        network.zone());
+        network.zone(),
+        network.sentinelPorts().advertisedSentinel(),
+        network.sentinelPorts().advertisedReplica());
   }
 }

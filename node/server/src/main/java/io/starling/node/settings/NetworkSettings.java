@@ -2,6 +2,7 @@ package io.starling.node.settings;
 
 import io.starling.gossip.bootstrap.FounderElection;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
  * @param peerPort for the other nodes
  * @param adminPort for HTTP
  * @param agentPort for HAProxy agent checks; 0: disabled
+ * @param sentinelPorts for Sentinel clients
  * @param advertise the host that other nodes and cluster clients are told to use
  * @param advertisedPorts the ports that they are told to use
  * @param adminHosts further host names that the admin API accepts
@@ -30,6 +32,7 @@ public record NetworkSettings(
     int peerPort,
     int adminPort,
     int agentPort,
+    SentinelPorts sentinelPorts,
     String advertise,
     AdvertisedPorts advertisedPorts,
     List<String> adminHosts,
@@ -44,10 +47,10 @@ public record NetworkSettings(
     adminHosts = List.copyOf(adminHosts);
     checkPorts(port, clusterPort, peerPort, adminPort);
     Range.check(Setting.AGENT_PORT, agentPort, 0, 65_535);
-    if (List.of(port, clusterPort, peerPort, adminPort).contains(agentPort)) {
-      throw new InvalidSettingException(
-          Setting.AGENT_PORT, agentPort + " is already one of this node's ports: choose another");
-    }
+    List<Integer> taken = new ArrayList<>(List.of(port, clusterPort, peerPort, adminPort));
+    checkOptional(Setting.AGENT_PORT, agentPort, taken);
+    checkOptional(Setting.SENTINEL_PORT, sentinelPorts.sentinel(), taken);
+    checkOptional(Setting.REPLICA_PORT, sentinelPorts.replica(), taken);
     checkPorts(advertisedPorts);
     if (seeds.size() > SEEDS_MAX) {
       throw new InvalidSettingException(
@@ -79,6 +82,14 @@ public record NetworkSettings(
     checkPort(Setting.CLUSTER_PORT, clusterPort, taken);
     checkPort(Setting.PEER_PORT, peerPort, taken);
     checkPort(Setting.ADMIN_PORT, adminPort, taken);
+  }
+
+  private static void checkOptional(Setting setting, int port, List<Integer> taken) {
+    if (port != 0 && taken.contains(port)) {
+      throw new InvalidSettingException(
+          setting, port + " is already one of this node's ports: choose another");
+    }
+    taken.add(port);
   }
 
   private static void checkPorts(AdvertisedPorts advertised) {

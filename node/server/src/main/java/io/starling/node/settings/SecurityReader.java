@@ -32,7 +32,9 @@ final class SecurityReader {
         choice(Setting.ADMIN_AUTH, AdminAuth.class),
         secret == null ? null : secret.legacy(),
         password == null ? null : password.legacy(),
-        choice(Setting.PEER_MAC, PeerMac.class));
+        choice(Setting.PEER_MAC, PeerMac.class),
+        file(Setting.SECRET_FILE),
+        file(own == null ? Setting.SECRET_FILE : Setting.PASSWORD_FILE));
   }
 
   private <E extends Enum<E>> E choice(Setting setting, Class<E> choices) {

@@ -1,6 +1,7 @@
 package io.starling.node.settings;
 
 import io.starling.gossip.transport.PeerMac;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param adminAuth which admin actions must show the secret
  * @param legacySecret also accepted in place of the secret; see {@link Secret#legacy}
  * @param legacyPassword also accepted in place of the password
+ * @param secretFile where the secret was read; null if it was given as text
+ * @param passwordFile the same for the password
  */
 public record SecuritySettings(
     @Nullable String secret,
@@ -26,9 +29,11 @@ public record SecuritySettings(
     AdminAuth adminAuth,
     @Nullable String legacySecret,
     @Nullable String legacyPassword,
-    PeerMac peerMac) {
-  static final int SECRET_LENGTH_MIN = 16;
-  private static final int LENGTH_MAX = 1024;
+    PeerMac peerMac,
+    @Nullable Path secretFile,
+    @Nullable Path passwordFile) {
+  public static final int SECRET_LENGTH_MIN = 16;
+  public static final int LENGTH_MAX = 1024;
 
   public SecuritySettings {
     if (secret != null && (secret.length() < SECRET_LENGTH_MIN || secret.length() > LENGTH_MAX)) {
@@ -58,7 +63,18 @@ public record SecuritySettings(
       @Nullable String password,
       @Nullable TlsFiles clientTls,
       @Nullable TlsFiles peerTls) {
-    this(secret, password, clientTls, peerTls, null, AdminAuth.REMOTE, null, null, PeerMac.SIPHASH);
+    this(
+        secret,
+        password,
+        clientTls,
+        peerTls,
+        null,
+        AdminAuth.REMOTE,
+        null,
+        null,
+        PeerMac.SIPHASH,
+        null,
+        null);
   }
 
   /** No secret, no password, no TLS: for a loopback address only. */

@@ -18,6 +18,13 @@ public enum Setting {
   PEER_PORT(Group.NETWORK, "PORT", "7946", "Port for traffic between nodes."),
   ADMIN_PORT(Group.NETWORK, "PORT", "9379", "Port for health, metrics and status over HTTP."),
   AGENT_PORT(Group.NETWORK, "PORT", "0", "Port for HAProxy agent checks; 0 disables it."),
+  SENTINEL_PORT(
+      Group.NETWORK, "PORT", "0", "Port that answers as a Redis Sentinel; 0 disables it."),
+  REPLICA_PORT(
+      Group.NETWORK,
+      "PORT",
+      "0",
+      "Like port, but reports the role of a replica, for Sentinel clients; 0 disables it."),
   ADVERTISE(
       Group.NETWORK,
       "HOST",
@@ -43,6 +50,16 @@ public enum Setting {
       "PORT",
       "",
       "External port that NAT maps to admin-port. Default: the same port."),
+  ADVERTISE_SENTINEL_PORT(
+      Group.NETWORK,
+      "PORT",
+      "",
+      "External port that NAT maps to sentinel-port. Default: the same port."),
+  ADVERTISE_REPLICA_PORT(
+      Group.NETWORK,
+      "PORT",
+      "",
+      "External port that NAT maps to replica-port. Default: the same port."),
   ADMIN_HOSTS(
       Group.NETWORK,
       "NAME,...",
@@ -69,23 +86,22 @@ public enum Setting {
       "TEXT",
       "",
       "Secret shared by all nodes. Prefer secret-file: other users can see flags."),
-  SECRET_FILE(Group.SECURITY, "FILE", "", "File with the shared secret."),
+  SECRET_FILE(
+      Group.SECURITY, "FILE", "", "File with the shared secret. It is reread when it changes."),
   PASSWORD(
       Group.SECURITY,
       "TEXT",
       "",
       "Password that clients send with AUTH. Default: the shared secret."),
-  PASSWORD_FILE(Group.SECURITY, "FILE", "", "File with the password."),
+  PASSWORD_FILE(
+      Group.SECURITY, "FILE", "", "File with the password. It is reread when it changes."),
   ADMIN_AUTH(
       Group.SECURITY,
       "WHEN",
       "remote",
       "When admin actions need the secret: always, or remote (not directly from 127.0.0.1 or ::1)."),
   TLS_CERT(
-      Group.SECURITY,
-      "FILE",
-      "",
-      "Certificate chain (PEM). If set, both client ports require TLS."),
+      Group.SECURITY, "FILE", "", "Certificate chain (PEM). If set, all client ports require TLS."),
   TLS_KEY(Group.SECURITY, "FILE", "", "Private key (PEM, unencrypted) of tls-cert."),
   TLS_CLIENT_CA(
       Group.SECURITY,
@@ -286,7 +302,7 @@ public enum Setting {
       Group.CLIENTS,
       "COUNT",
       "10000",
-      "Maximum number of client connections, across both client ports."),
+      "Maximum number of client connections, across all client ports."),
   CLIENT_QUERY_BUFFER_LIMIT(
       Group.CLIENTS,
       "BYTES",
@@ -328,6 +344,16 @@ public enum Setting {
   NOTIFY_KEYSPACE_EVENTS(
       Group.CLIENTS, "LETTERS", "", "Keyspace events to publish, such as Ex; none if empty."),
   SENTINEL_NAMES(Group.CLIENTS, "NAME,...", "mymaster", "Service names that Sentinel clients use."),
+  MAINT_NOTIFICATIONS(
+      Group.CLIENTS,
+      "WHOM",
+      "",
+      "Whether MOVING sends clients to a node's address: yes, no or not-node-redis. Default: yes; no with agent-port."),
+  CLOSE_FOR_LOAD(
+      Group.CLIENTS,
+      "yes|no",
+      "no",
+      "A node that its clients overload also closes connections that cannot be told to move."),
   SLOWLOG_LOG_SLOWER_THAN(
       Group.CLIENTS,
       "MICROS",
@@ -379,7 +405,10 @@ public enum Setting {
       "auto",
       "Whether sockets use io_uring: auto (on Linux 6.15 or later, if permitted) or never."),
   STOP_TIMEOUT(
-      Group.PROCESS, "TIME", "20s", "Maximum time to hand over primary roles during shutdown.");
+      Group.PROCESS,
+      "TIME",
+      "20s",
+      "Maximum time to hand over primary roles, and copies that a majority needs, during shutdown.");
 
   private final Group group;
   private final String name;

@@ -11,6 +11,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.Ordering;
+import io.starling.node.settings.ClientMoveSettings.Notifies;
 import io.starling.node.settings.DurabilitySettings.Durability;
 import io.starling.node.settings.ProcessSettings.IoUringUse;
 import io.starling.storage.eviction.EvictionPolicy;
@@ -54,6 +55,7 @@ final class SettingsReader {
           parsed(Setting.KEY_PATTERNS, KeyPatterns::parse),
           parsed(Setting.NOTIFY_KEYSPACE_EVENTS, KeyspaceEvents::new),
           parsed(Setting.SENTINEL_NAMES, ServiceNames::parse),
+          clientMoves(),
           clients(),
           LargeRequestSettings.parse(
               setting -> sources.value(setting).text(), HeapSize.ofProcess().usableBytes()),
@@ -93,6 +95,11 @@ final class SettingsReader {
         count(Setting.PEER_PORT),
         count(Setting.ADMIN_PORT),
         count(Setting.AGENT_PORT),
+        new SentinelPorts(
+            count(Setting.SENTINEL_PORT),
+            count(Setting.REPLICA_PORT),
+            countOr(Setting.ADVERTISE_SENTINEL_PORT, Setting.SENTINEL_PORT),
+            countOr(Setting.ADVERTISE_REPLICA_PORT, Setting.REPLICA_PORT)),
         advertise(bind),
         new AdvertisedPorts(
             countOr(Setting.ADVERTISE_PORT, Setting.PORT),
@@ -213,6 +220,16 @@ final class SettingsReader {
         bytes(Setting.CLIENT_QUERY_BUFFER_LIMIT),
         bytes(Setting.CLIENT_OUTPUT_BUFFER_LIMIT),
         time(Setting.TIMEOUT));
+  }
+
+  /** Behind a load balancer, which the agent port is for, clients may reach no node directly. */
+  private ClientMoveSettings clientMoves() {
+    Notifies byDefault = count(Setting.AGENT_PORT) == 0 ? Notifies.YES : Notifies.NO;
+    return new ClientMoveSettings(
+        sources.value(Setting.MAINT_NOTIFICATIONS).present()
+            ? parsed(Setting.MAINT_NOTIFICATIONS, text -> SettingText.choice(text, Notifies.class))
+            : byDefault,
+        parsed(Setting.CLOSE_FOR_LOAD, SettingText::yesOrNo));
   }
 
   private ClusterPortSettings clusterPort() {

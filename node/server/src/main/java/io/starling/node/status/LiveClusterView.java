@@ -56,7 +56,12 @@ public final class LiveClusterView implements ClusterView {
     return new ClusterNode(
         member.nodeId(),
         member.address().host(),
-        new Ports(member.clientPort(), member.clusterPort(), member.address().port()),
+        new Ports(
+            member.clientPort(),
+            member.clusterPort(),
+            member.address().port(),
+            member.sentinelPort(),
+            member.replicaPort()),
         member.zone(),
         Health.ONLINE);
   }

@@ -26,7 +26,8 @@ class ConsoleAssetsTest {
       AdminServer.listen(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
           List.of(),
-          SecuritySettings.open(),
+          List::of,
+          SecuritySettings.AdminAuth.REMOTE,
           null);
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Serves an admin port under a path prefix, with the access checks for a client on another machine.
@@ -37,7 +38,9 @@ public final class GuardedProxy implements AutoCloseable {
 
   public GuardedProxy(HostAndPort node, String secret) throws IOException {
     this.node = node;
-    guard = new RequestGuard(List.of(), new SecuritySettings(secret, null, null, null));
+    guard =
+        new RequestGuard(
+            List.of(), () -> Stream.ofNullable(secret).toList(), SecuritySettings.AdminAuth.REMOTE);
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(PREFIX, this::handle);
     server.start();

@@ -5,11 +5,10 @@ import static io.starling.node.admin.RequestSource.OTHER_LOOPBACK;
 import static io.starling.node.admin.RequestSource.REMOTE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.starling.gossip.transport.PeerMac;
 import io.starling.node.admin.AdminRequest.Headers;
-import io.starling.node.settings.SecuritySettings;
 import io.starling.node.settings.SecuritySettings.AdminAuth;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +73,8 @@ class RequestGuardTest {
       @Nullable String secret, @Nullable String legacy, AdminAuth auth) {
     return new RequestGuard(
         List.of("one.example"),
-        new SecuritySettings(secret, null, null, null, null, auth, legacy, null, PeerMac.SIPHASH));
+        () -> Stream.of(secret, legacy).flatMap(Stream::ofNullable).toList(),
+        auth);
   }
 
   private static int refusal(

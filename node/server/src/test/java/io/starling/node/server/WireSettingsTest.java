@@ -59,7 +59,10 @@ class WireSettingsTest {
     NodeSettings settings =
         NodeSettings.from(SettingSources.of(flags, Map.of(), SettingsFile.empty()));
     PeerSettings peers =
-        WireSettings.peers(settings, new NodeTls(settings.security(), false, Instant.EPOCH));
+        WireSettings.peers(
+            settings,
+            new NodeTls(settings.security(), false, Instant.EPOCH),
+            new NodeSecrets(settings.security()).forPeers());
     NodeId id = new NodeId(1, 1);
     assertEquals(7946, peers.bind().port());
     assertEquals(

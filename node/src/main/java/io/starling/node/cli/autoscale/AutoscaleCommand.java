@@ -206,7 +206,7 @@ public final class AutoscaleCommand implements Callable<Integer> {
         Stream.concat(Stream.of(admin.address()), fallbacks.stream()).toList();
     ActionRunner runner =
         new ActionRunner(
-            new ClusterClient(admin.client(), contacts, secret.text(), saved.clusterId()),
+            new ClusterClient(admin.client(), contacts, secret.following(), saved.clusterId()),
             new ShellCommand(start, commandTimeout),
             new ShellCommand(stop, commandTimeout),
             this::log);

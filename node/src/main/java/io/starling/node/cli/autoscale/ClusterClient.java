@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterClient {
   private final AdminClient client;
   private final List<HostAndPort> contacts;
-  private final @Nullable String secret;
+  private final Supplier<@Nullable String> secret;
   private String clusterId;
 
   private interface Request<T> {
@@ -47,7 +48,10 @@ final class ClusterClient {
    * @param clusterId empty to adopt that of the first node that answers
    */
   ClusterClient(
-      AdminClient client, List<HostAndPort> contacts, @Nullable String secret, String clusterId) {
+      AdminClient client,
+      List<HostAndPort> contacts,
+      Supplier<@Nullable String> secret,
+      String clusterId) {
     this.client = client;
     this.contacts = contacts;
     this.secret = secret;
@@ -132,7 +136,7 @@ final class ClusterClient {
     Replies<String> replies =
         onAll(
             cluster.members().stream().map(member -> member.machine().admin()).toList(),
-            node -> node.act("autoscale-lease", parameters, secret));
+            node -> node.act("autoscale-lease", parameters, secret.get()));
     if (2 * replies.failures().stream().filter(SecretRefusedException.class::isInstance).count()
         >= cluster.members().size()) {
       throw new CommandFailedException(
@@ -145,7 +149,7 @@ final class ClusterClient {
   String drain(Machine node, boolean undo) throws IOException {
     return client
         .at(node.admin())
-        .act("drain", Map.of("undo", Boolean.toString(undo)), secret)
+        .act("drain", Map.of("undo", Boolean.toString(undo)), secret.get())
         .strip();
   }
 

@@ -6,11 +6,14 @@ import io.starling.node.cli.CommandFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -25,12 +28,12 @@ import net.jpountz.xxhash.XXHashFactory;
 final class Archive implements Closeable {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private final Path path;
+  private final String name;
   private final FileChannel channel;
   private final long size;
 
-  private Archive(Path path, FileChannel channel) throws IOException {
-    this.path = path;
+  private Archive(String name, FileChannel channel) throws IOException {
+    this.name = name;
     this.channel = channel;
     this.size = channel.size();
   }
@@ -40,9 +43,54 @@ final class Archive implements Closeable {
       if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
         throw new CommandFailedException(path + " is not a regular file");
       }
-      return new Archive(path, FileChannel.open(path));
+      return new Archive(path.toString(), FileChannel.open(path));
     } catch (IOException e) {
       throw new CommandFailedException("cannot read " + path + ": " + Report.reason(e));
+    }
+  }
+
+  /** A file, or standard input for {@code -}. */
+  static Archive open(Path path, StandardStreams streams) throws CommandFailedException {
+    if (!StandardStreams.isMeantBy(path)) {
+      return open(path);
+    }
+    if (StandardStreams.isTerminal(0)) {
+      throw new CommandFailedException(
+          "standard input is a terminal: pipe a backup into this command");
+    }
+    String directory = System.getenv().getOrDefault("TMPDIR", "");
+    Path scratch = Path.of(directory.isEmpty() ? System.getProperty("java.io.tmpdir") : directory);
+    try {
+      return new Archive("standard input", spool(streams.in(), scratch));
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          "cannot copy standard input to %s: %s. Set TMPDIR to a directory with room for the backup"
+              .formatted(scratch, Report.reason(e)));
+    }
+  }
+
+  /**
+   * A stream is verified before it is used, so it is kept in a private file without a name. Reading
+   * ends early if it is no backup.
+   */
+  private static FileChannel spool(InputStream in, Path directory) throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            Files.createTempFile(directory, "starling-restore-", ""),
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE);
+    try {
+      OutputStream out = Channels.newOutputStream(channel);
+      byte[] header = in.readNBytes(ArchiveFormat.HEADER_BYTES);
+      out.write(header);
+      if (ArchiveFormat.matchesSignature(header)) {
+        in.transferTo(out);
+      }
+      return channel;
+    } catch (IOException e) {
+      channel.close();
+      throw e;
     }
   }
 
@@ -139,7 +187,7 @@ final class Archive implements Closeable {
   }
 
   private CommandFailedException refusal(String problem) {
-    return new CommandFailedException(path + " " + problem);
+    return new CommandFailedException(name + " " + problem);
   }
 
   @Override

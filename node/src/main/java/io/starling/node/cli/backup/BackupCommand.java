@@ -4,6 +4,7 @@ import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.ConnectionOptions;
 import io.starling.node.remote.Endpoint;
 import io.starling.node.remote.RespClient;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -33,14 +34,18 @@ import picocli.CommandLine.Spec;
       "    starling backup monday.lz4",
       "    starling backup monday.lz4 --host 10.0.0.2 --password-file password",
       "    starling backup --verify monday.lz4",
+      "    starling backup - | rclone rcat s3:backups/monday.lz4",
       "%nExit codes: 0 the backup is complete and intact, 1 otherwise, 2 usage error."
     })
 public final class BackupCommand implements Callable<Integer> {
   private static final int TIMEOUT_SECONDS_MAX = 86_400;
+  private static final Duration NOTE_TIMEOUT = Duration.ofSeconds(10);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FILE", description = "The backup file.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "The backup file, or - for standard output; with --verify, for standard input.")
   private Path file = Path.of("");
 
   @Option(
@@ -59,22 +64,34 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Mixin private OutputOptions output = new OutputOptions();
 
+  private final StandardStreams streams;
+
+  public BackupCommand() {
+    this(StandardStreams.ofProcess());
+  }
+
+  BackupCommand(StandardStreams streams) {
+    this.streams = streams;
+  }
+
   @Override
   public Integer call() throws CommandFailedException, IOException {
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX) {
       throw new ParameterException(
           spec.commandLine(), "--timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
     }
-    if (file.toString().equals("-")) {
-      throw new ParameterException(
-          spec.commandLine(), "FILE must be a file, not standard input or output");
+    if (verify) {
+      output.print(verify());
+    } else if (StandardStreams.isMeantBy(file)) {
+      output.printAside(stream());
+    } else {
+      output.print(write());
     }
-    output.print(verify ? verify() : write());
     return 0;
   }
 
   private Report verify() throws CommandFailedException, IOException {
-    try (Archive archive = Archive.open(file)) {
+    try (Archive archive = Archive.open(file, streams)) {
       return report("Verified", archive.size(), archive.verify(output.progress()));
     }
   }
@@ -83,16 +100,46 @@ public final class BackupCommand implements Callable<Integer> {
     Endpoint source = connection.endpoint();
     try (PendingFile pending = PendingFile.replacing(file)) {
       Inventory inventory = download(source, pending.output());
-      if (!inventory.history().isPresent()) {
-        output.warn(
-            "Warning: the backup lacks announced events and load history, because the node runs an earlier release.");
-      }
-      return report("Wrote", pending.commit(), inventory);
+      return stored(source, pending.commit(), inventory);
     } catch (IOException e) {
       throw new CommandFailedException(
           "The backup failed: %s%n%s was not %s."
               .formatted(Report.reason(e), file, Files.exists(file) ? "changed" : "created"));
     }
+  }
+
+  /** The checksum comes last, so the output of a failed backup is never taken for a whole one. */
+  private Report stream() throws CommandFailedException {
+    if (StandardStreams.isTerminal(1)) {
+      throw new CommandFailedException(
+          "standard output is a terminal: pipe the backup into another command, or name a file");
+    }
+    Endpoint source = connection.endpoint();
+    try {
+      Counted out = new Counted(streams.out());
+      Inventory inventory = download(source, out);
+      out.flush();
+      return stored(source, out.bytes, inventory);
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          "The backup failed: %s%nIts output is incomplete, and cannot be restored."
+              .formatted(Report.reason(e)));
+    }
+  }
+
+  private Report stored(Endpoint source, long bytes, Inventory inventory) {
+    if (!inventory.history().isPresent()) {
+      output.warn(
+          "Warning: the backup lacks announced events and load history, because the node runs an earlier release.");
+    }
+    try (RespClient client = RespClient.connect(source, NOTE_TIMEOUT)) {
+      client.call("REPLCONF", "backup-stored", Long.toString(inventory.manifest().instantMillis()));
+    } catch (IOException e) {
+      output.warn(
+          "Warning: the backup is complete, but the cluster's metrics will not show it: "
+              + Report.reason(e));
+    }
+    return report("Wrote", bytes, inventory);
   }
 
   private Report report(String verb, long bytes, Inventory inventory) {
@@ -107,6 +154,26 @@ public final class BackupCommand implements Callable<Integer> {
           SnapshotInput.request(client),
           out,
           new Progress(output.progress(), "Backing up", "keys"));
+    }
+  }
+
+  private static final class Counted extends FilterOutputStream {
+    long bytes;
+
+    Counted(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+      out.write(value);
+      bytes++;
+    }
+
+    @Override
+    public void write(byte[] from, int offset, int length) throws IOException {
+      out.write(from, offset, length);
+      bytes += length;
     }
   }
 }

@@ -31,4 +31,9 @@ final class OutputOptions {
   void print(Report report) throws IOException {
     report.print(spec.commandLine().getOut(), json.isSet());
   }
+
+  /** For when standard output carries the backup. */
+  void printAside(Report report) throws IOException {
+    report.print(spec.commandLine().getErr(), json.isSet());
+  }
 }

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
       "%nExamples:",
       "    starling restore monday.lz4",
       "    starling restore monday.lz4 --host 10.0.0.2 --existing flush",
+      "    rclone cat s3:backups/monday.lz4 | starling restore -",
       "%nExit codes: 0 restored, 1 refused or incomplete, 2 usage error."
     })
 public final class RestoreCommand implements Callable<Integer> {
@@ -47,7 +48,10 @@ public final class RestoreCommand implements Callable<Integer> {
     NONE
   }
 
-  @Parameters(paramLabel = "FILE", description = "A file from `starling backup`.")
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "A file from `starling backup`, or - for standard input, which is first copied to TMPDIR.")
   private Path file = Path.of("");
 
   @Option(
@@ -77,7 +81,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailedException, IOException {
     RestoreTarget target = new RestoreTarget(connection.endpoint());
-    try (Archive archive = Archive.open(file)) {
+    try (Archive archive = Archive.open(file, StandardStreams.ofProcess())) {
       Inventory inventory;
       UserPlan plan;
       try {

@@ -10,15 +10,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.Screen;
 import io.starling.node.rdb.RdbFileWriter;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -34,6 +37,8 @@ class BackupCommandTest {
 
   @TempDir private Path directory;
   private Screen screen;
+  private final ByteArrayOutputStream piped = new ByteArrayOutputStream();
+  private String noted = "";
 
   @Test
   void replacesABackupWithAPrivateLz4FileOfTheSnapshot() throws Exception {
@@ -85,6 +90,35 @@ class BackupCommandTest {
     assertEquals(List.of(file), files());
   }
 
+  @Test
+  void aStreamIsVerifiedWholeAndRefusedWhereverItIsCutOff() throws Exception {
+    assertEquals(0, backUp(Path.of("-"), START + RDB + MARK), screen::toString);
+    assertEquals("", screen.out.toString());
+    assertTrue(noted.contains("backup-stored"), noted);
+    byte[] whole = piped.toByteArray();
+
+    assertEquals(0, verify(whole), screen::toString);
+    for (int length : new int[] {0, 10, whole.length / 2, whole.length - 1}) {
+      assertEquals(1, verify(Arrays.copyOf(whole, length)));
+      assertTrue(screen.err.toString().contains("standard input is"), screen::toString);
+    }
+  }
+
+  @Test
+  void theOutputOfAFailedBackupIsNoBackup() throws Exception {
+    assertEquals(1, backUp(Path.of("-"), START + RDB));
+    assertEquals(1, verify(piped.toByteArray()));
+  }
+
+  private int verify(byte[] input) {
+    screen = new Screen();
+    return screen.run(
+        new BackupCommand(
+            new StandardStreams(new ByteArrayInputStream(input), OutputStream.nullOutputStream())),
+        "--verify",
+        "-");
+  }
+
   private int backUp(Path file, String answer) throws Exception {
     screen = new Screen();
     try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -93,11 +127,19 @@ class BackupCommandTest {
           new FutureTask<>(
               () ->
                   screen.run(
-                      new BackupCommand(), file.toString(), "--port=" + node.getLocalPort()));
+                      new BackupCommand(new StandardStreams(InputStream.nullInputStream(), piped)),
+                      file.toString(),
+                      "--port=" + node.getLocalPort()));
       new Thread(command).start();
       try (Socket client = node.accept()) {
         client.getOutputStream().write(answer.getBytes(ISO_8859_1));
         client.shutdownOutput();
+        if (answer.equals(START + RDB + MARK)) {
+          try (Socket second = node.accept()) {
+            second.getOutputStream().write("+OK\r\n".getBytes(ISO_8859_1));
+            noted = new String(second.getInputStream().readAllBytes(), ISO_8859_1);
+          }
+        }
         return command.get();
       }
     }

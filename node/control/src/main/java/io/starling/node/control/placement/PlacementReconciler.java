@@ -82,7 +82,8 @@ public final class PlacementReconciler {
       List<NodeId> live,
       Leavers<NodeId> leavers,
       SortedMap<NodeId, Site> sites,
-      SortedMap<Integer, List<NodeId>> refusals) {}
+      SortedMap<Integer, List<NodeId>> refusals,
+      StopQuorum stops) {}
 
   /**
    * @param replicas members that a segment should have
@@ -157,9 +158,15 @@ public final class PlacementReconciler {
         presence.live(nowNanos).stream().filter(node -> !leaveOf(node).isLeaving()).toList();
     Situation now =
         new Situation(
-            present, live, leavers(placed, live, nowNanos), sites.get(), refusals.now(nowNanos));
+            present,
+            live,
+            leavers(placed, live, nowNanos),
+            sites.get(),
+            refusals.now(nowNanos),
+            StopQuorum.of(members.get(), this::leaveOf));
     if (!now.equals(situation)) {
       desired = rule.desired(present, live, now.leavers, now.sites, now.refusals);
+      keepMajorities(now);
       resultVersion = -1;
     }
     situation = now;
@@ -170,6 +177,28 @@ public final class PlacementReconciler {
       resultVersion = steady ? known.version() : -1;
     }
     return result;
+  }
+
+  /** Replaces stopping members one by one, until each segment has a majority without them. */
+  private void keepMajorities(Situation now) {
+    for (NodeId node : now.stops.stopping()) {
+      TreeMap<Integer, List<NodeId>> endangered = new TreeMap<>();
+      now.present.forEach(
+          (segment, members) -> {
+            Placement<NodeId> planned = desired.get(segment);
+            List<NodeId> next = planned == null ? members : planned.members();
+            if (next.contains(node) && now.stops.isEndangered(next)) {
+              endangered.put(segment, next);
+            }
+          });
+      desired.putAll(
+          rule.desired(
+              endangered,
+              now.live,
+              new Leavers<>(List.of(node), List.of()),
+              now.sites,
+              now.refusals));
+    }
   }
 
   /**

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -301,5 +302,37 @@ class PlacementReconcilerTest {
 
     run(14);
     assertEquals(1, aim.get(0).members().size(), "it still says so");
+  }
+
+  private List<NodeId> membersWhenStopping(int nodes, int... stopping) {
+    IntStream.rangeClosed(1, nodes).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    IntStream.of(stopping).forEach(number -> leaves.put(id(number), NodeLifecycle.STOPS));
+    run(2);
+    return aim.get(0).members();
+  }
+
+  @Test
+  void aSingleNodeThatStopsKeepsItsCopies() {
+    assertEquals(List.of(id(1), id(2), id(3)), membersWhenStopping(5, 3));
+  }
+
+  @Test
+  void ofTwoMembersThatStopTogetherOneIsReplaced() {
+    assertEquals(Set.of(id(1), id(3), id(4)), Set.copyOf(membersWhenStopping(4, 2, 3)));
+  }
+
+  @Test
+  void nothingIsCopiedIfTooFewNodesStayForAMajority() {
+    assertEquals(List.of(id(1), id(2), id(3)), membersWhenStopping(4, 2, 3, 4));
+  }
+
+  @Test
+  void aNodeThatStopsWhileAnotherMemberIsAwayIsReplaced() {
+    membersWhenStopping(4, 3);
+    die(2);
+    run(3);
+    assertEquals(Set.of(id(1), id(2), id(4)), Set.copyOf(aim.get(0).members()));
   }
 }

@@ -41,6 +41,9 @@ public enum Trait {
   IRREGULAR_REPLIES,
   /** A RESP2 connection may send it while it has subscriptions. */
   ALLOWED_WHILE_SUBSCRIBED,
+  /** The Sentinel port has it and its subcommands, beside the commands of a connection. */
+  ON_SENTINEL_PORT,
+
   /** An earlier CLIENT CACHING applies to the command after it. */
   KEEPS_CACHING_MARK,
 

@@ -130,6 +130,11 @@ final class ConnectionRows {
           .since("7.2.0", "Keeps its commands from counting as accesses for eviction.")
           .noTips()
           .syntax("(ON|OFF)"),
+      local("client|maint_notifications", -3, ANY_TIME.and(NOSCRIPT))
+          .since(
+              "7.4.0", "Asks for a MOVING message when the connection should go to another node.")
+          .noTips()
+          .syntax("(ON [MOVING-ENDPOINT-TYPE <type>]|OFF)"),
       local("client|help", 2, ANY_TIME).since("5.0.0", "Lists the subcommands.").noTips(),
       local("client|levels", -2, ANY_TIME.and(NOSCRIPT))
           .since("7.0.0", "Gets or sets the write and read consistency levels.")

@@ -30,7 +30,9 @@ final class SentinelRows {
                       .tips(Tip.OUTPUT_VARIES),
                   ofService("sentinels", "2.8.4", "Describes the other nodes."),
                   ofService(
-                      "replicas", "5.0.0", "Returns no replicas, since every node takes writes."),
+                      "replicas",
+                      "5.0.0",
+                      "Describes the other nodes as replicas, if sentinel-port is set."),
                   ofService("slaves", "2.8.0", "The same as REPLICAS."),
                   Row.local("sentinel|myid", 2, FLAGS)
                       .since("6.2.0", "Returns this node's ID.")

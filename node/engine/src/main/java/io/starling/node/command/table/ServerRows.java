@@ -46,11 +46,13 @@ final class ServerRows {
               .since("2.8.13", "Describes all commands.")
               .tips(ORDER_VARIES)
               .acl(AclCategory.CONNECTION)
+              .traits(Trait.ON_SENTINEL_PORT)
               .subcommands(commandSubcommands()),
           local("info", -1, ANY_TIME)
               .since("1.0.0", "Returns this node's statistics.")
               .tips(OUTPUT_VARIES, TO_ALL_SHARDS, SPECIAL_RESPONSE)
               .acl(DANGEROUS)
+              .traits(Trait.ON_SENTINEL_PORT)
               .syntax("[<section> ...]"),
           container("config", configSubcommands())
               .since("2.0.0", "Configuration commands.")
@@ -95,6 +97,7 @@ final class ServerRows {
           local("role", 1, ANY_TIME.and(NOSCRIPT, FAST))
               .since("2.8.12", "Returns the role.")
               .noTips()
+              .traits(Trait.ON_SENTINEL_PORT)
               .acl(AclCategory.ADMIN, DANGEROUS),
           local("time", 1, ANY_TIME.and(FAST))
               .since("2.6.0", "Returns this node's wall-clock time.")

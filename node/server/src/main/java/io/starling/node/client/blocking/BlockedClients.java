@@ -51,6 +51,8 @@ public final class BlockedClients implements ConnectionExtension {
 
   private static final Reply STOPPING =
       Reply.failure(ErrorCode.UNBLOCKED, "the node is shutting down");
+  private static final Reply SENT_AWAY =
+      Reply.failure(ErrorCode.UNBLOCKED, "this node is closing the connection; connect again");
   private static final Reply UNBLOCKED =
       Reply.failure(ErrorCode.UNBLOCKED, "client unblocked via CLIENT UNBLOCK");
 
@@ -227,6 +229,14 @@ public final class BlockedClients implements ConnectionExtension {
   public void onDrain() {
     stopping = true;
     byConnection.values().forEach(wait -> wait.post(command -> command.interrupt(STOPPING)));
+  }
+
+  @Override
+  public void onSentAway(Connection connection, boolean notified) {
+    ClientWait wait = byConnection.get(connection.id());
+    if (wait != null) {
+      wait.post(command -> command.interrupt(notified ? Reply.NIL_ARRAY : SENT_AWAY));
+    }
   }
 
   @Override

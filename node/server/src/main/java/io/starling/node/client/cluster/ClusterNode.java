@@ -18,8 +18,15 @@ public record ClusterNode(NodeId id, String host, Ports ports, String zone, Heal
    * @param plain any key, any node
    * @param cluster Redis Cluster
    * @param peer between nodes; told as the bus port
+   * @param sentinel Redis Sentinel; 0 for none
+   * @param replica like plain, with the role of a replica; 0 for none
    */
-  public record Ports(int plain, int cluster, int peer) {}
+  public record Ports(int plain, int cluster, int peer, int sentinel, int replica) {
+
+    public Ports(int plain, int cluster, int peer) {
+      this(plain, cluster, peer, 0, 0);
+    }
+  }
 
   /** What this node believes of another. */
   public enum Health {

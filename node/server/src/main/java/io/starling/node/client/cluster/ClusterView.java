@@ -5,6 +5,7 @@ import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,11 @@ public interface ClusterView {
 
   /** All known nodes, this one included, in the order of their ids. */
   List<ClusterNode> nodes();
+
+  /** This node as clients are told of it; empty until it has joined the gossip. */
+  default Optional<ClusterNode> ownNode() {
+    return nodes().stream().filter(node -> node.id().equals(self())).findAny();
+  }
 
   /** Who holds a segment, as far as this node knows. */
   SegmentPlacement placement(int segment);

@@ -121,6 +121,12 @@ public interface Connection {
   /** Takes no more requests; the connection is closed when all replies were given. */
   void end();
 
+  /** Closes the connection between two requests, so that its client may choose another node. */
+  void drain();
+
+  /** Writes the message that tells the client to move. The client closes the connection. */
+  void pushMove(Reply message);
+
   // From any thread.
 
   long id();

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 public record CrossSegment(TransactionRunner runner, NodeLevel level)
     implements ConnectionExtension {
   public boolean isAvailable(Connection connection) {
-    return connection.mode() == PortMode.PLAIN && level.hasDataTypes();
+    return connection.mode().servesAnyKey() && level.hasDataTypes();
   }
 
   /** Whether these keys are in several segments, and the connection may use them together. */
@@ -162,7 +162,7 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
     Map<String, ConnectionCommand> commands = new TreeMap<>();
-    if (mode == PortMode.PLAIN) {
+    if (mode.servesAnyKey()) {
       commands.put("swapdb", this::run);
       for (Command command : CommandTable.all()) {
         if (isIndivisible(command)) {

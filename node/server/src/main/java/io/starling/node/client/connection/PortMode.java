@@ -5,12 +5,23 @@ public enum PortMode {
   /** Any node answers for any key. */
   PLAIN("standalone"),
   /** Redis Cluster: clients are sent to the primary. */
-  CLUSTER("cluster");
+  CLUSTER("cluster"),
+
+  /** Like {@link #PLAIN}, for the Sentinel clients that check that a replica calls itself one. */
+  REPLICA("standalone"),
+
+  /** Redis Sentinel: no keys, and channels of its own. */
+  SENTINEL("sentinel");
 
   private final String redisName;
 
   PortMode(String redisName) {
     this.redisName = redisName;
+  }
+
+  /** Whether its clients use any key through this node. */
+  public boolean servesAnyKey() {
+    return this == PLAIN || this == REPLICA;
   }
 
   /** As in HELLO and INFO. */

@@ -39,8 +39,10 @@ public final class SyncExtension implements ConnectionExtension {
 
   private final Semaphore transfers = new Semaphore(Snapshots.CONCURRENT_MAX);
   private final RdbExport export;
+  private final LastBackup lastBackup;
 
-  public SyncExtension(RdbExport export) {
+  public SyncExtension(RdbExport export, LastBackup lastBackup) {
+    this.lastBackup = lastBackup;
     this.export = export;
   }
 
@@ -52,7 +54,7 @@ public final class SyncExtension implements ConnectionExtension {
         "psync",
         ConnectionCommand.answering((connection, arguments) -> refuseReplica(connection)),
         "replconf",
-        ConnectionCommand.answering(SyncExtension::configure));
+        this::replconf);
   }
 
   @Override
@@ -67,6 +69,23 @@ public final class SyncExtension implements ConnectionExtension {
   private static Reply refuseReplica(Connection connection) {
     connection.attribute(OPTIONS).set(optionsOf(connection).asReplica());
     return NO_REPLICAS;
+  }
+
+  /** {@code REPLCONF backup-stored <instant>} needs the permissions of a backup, and no others. */
+  private void replconf(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
+    if (arguments.size() != 3 || !Arguments.word(arguments.get(1)).equals("backup-stored")) {
+      reply.receive(configure(connection, arguments));
+      return;
+    }
+    long instantMillis = Arguments.integer(arguments.get(2)).orElse(0);
+    Reply refusal = instantMillis > 0 ? connection.recheck(ACL_LIST) : Arguments.NOT_AN_INTEGER;
+    if (refusal == null) {
+      connection.holdUntilAnswered();
+      var unused =
+          lastBackup.note(instantMillis).thenAcceptAsync(reply::receive, connection.loop());
+    } else {
+      reply.receive(refusal);
+    }
   }
 
   private static Reply configure(Connection connection, List<byte[]> arguments) {

@@ -53,6 +53,14 @@ public final class Broker implements EffectPublisher {
     this.core = new PubSub(incarnation, sender, loop.nanoTime());
   }
 
+  /**
+   * One without peers or timer, whose subscribers get only what is {@linkplain #announce
+   * announced}.
+   */
+  public static Broker local(NodeLevel level, TaskLoop loop) {
+    return new Broker((to, message) -> {}, 0, level, loop);
+  }
+
   /** Starts the timer, which ends with the loop. */
   public void start(Supplier<List<NodeId>> peers) {
     loop.execute(() -> tickRegularly(peers));

@@ -27,13 +27,19 @@ public final class PubSubService {
   private final SubscribeCommands subscribing;
 
   /**
+   * @param ofSentinel has the channels of the Sentinel port
    * @param configured applies while the catalog has no value from CONFIG SET
    */
-  public PubSubService(Broker broker, Catalog catalog, NodeLevel level, KeyspaceEvents configured) {
+  public PubSubService(
+      Broker broker,
+      Broker ofSentinel,
+      Catalog catalog,
+      NodeLevel level,
+      KeyspaceEvents configured) {
     this.broker = broker;
     this.catalog = catalog;
     this.level = level;
-    this.subscribing = new SubscribeCommands(broker);
+    this.subscribing = new SubscribeCommands(broker, ofSentinel);
     catalog.watch(
         snapshot -> {
           byte[] stored = snapshot.get(Section.CONFIG, PARAMETER);

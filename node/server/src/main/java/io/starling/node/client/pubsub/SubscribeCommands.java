@@ -27,11 +27,17 @@ final class SubscribeCommands implements ConnectionExtension {
   private static final Reply MONITOR =
       Arguments.error("a connection cannot both monitor and subscribe");
 
-  private final Broker broker;
+  private final Broker ofApplications;
+  private final Broker ofSentinel;
   private final AtomicInteger subscribers = new AtomicInteger();
 
-  SubscribeCommands(Broker broker) {
-    this.broker = broker;
+  SubscribeCommands(Broker ofApplications, Broker ofSentinel) {
+    this.ofApplications = ofApplications;
+    this.ofSentinel = ofSentinel;
+  }
+
+  private Broker brokerOf(Connection connection) {
+    return connection.mode() == PortMode.SENTINEL ? ofSentinel : ofApplications;
   }
 
   int subscriberCount() {
@@ -101,6 +107,7 @@ final class SubscribeCommands implements ConnectionExtension {
             Reply refusal = connection.recheck(arguments);
             reply.receive(refusal == null ? command.answer(connection, arguments) : refusal);
           };
+      Broker broker = brokerOf(connection);
       if (broker.knowsPositions()) {
         answer.run();
       } else {
@@ -127,7 +134,7 @@ final class SubscribeCommands implements ConnectionExtension {
       return Reply.failure(ErrorCode.CROSSSLOT, "Keys in request don't hash to the same slot");
     }
     Subscriber subscriber = subscriberOf(connection);
-    if (!broker.withSubscriptions(table -> addAll(table, kind, names, subscriber))) {
+    if (!brokerOf(connection).withSubscriptions(table -> addAll(table, kind, names, subscriber))) {
       return Arguments.error("this node has reached its limit of subscriptions");
     }
     if (connection.attribute(Subscriber.KEY).getAndSet(subscriber) == null) {
@@ -152,7 +159,7 @@ final class SubscribeCommands implements ConnectionExtension {
   private Reply unsubscribe(Connection connection, SubscriptionKind kind, List<Key> given) {
     Subscriber subscriber = subscriberOf(connection);
     List<Key> names = given.isEmpty() ? subscriber.names(kind) : given;
-    broker.remove(kind, names, subscriber);
+    brokerOf(connection).remove(kind, names, subscriber);
     names.forEach(name -> subscriber.unsubscribed(kind, name));
     if (names.isEmpty()) {
       subscriber.unsubscribed(kind, null);
@@ -170,7 +177,7 @@ final class SubscribeCommands implements ConnectionExtension {
     if (subscriber != null) {
       subscribers.decrementAndGet();
       for (SubscriptionKind kind : SubscriptionKind.values()) {
-        broker.remove(kind, subscriber.names(kind), subscriber);
+        brokerOf(connection).remove(kind, subscriber.names(kind), subscriber);
       }
       subscriber.drain();
     }

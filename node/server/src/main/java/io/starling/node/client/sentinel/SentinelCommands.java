@@ -6,6 +6,7 @@ import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.command.CommandErrors;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.settings.ServiceNames;
 import java.util.ArrayList;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SENTINEL. Every other node is a further Sentinel, and none is a replica, since each takes writes.
+ * SENTINEL. Every other node is a further Sentinel. With a Sentinel port, those that could be named
+ * are also replicas.
  */
 public final class SentinelCommands implements ConnectionExtension {
 
@@ -26,9 +28,14 @@ public final class SentinelCommands implements ConnectionExtension {
 
   private final ServiceDirectory directory;
   private final ClusterView cluster;
+  private final boolean hasPort;
   private volatile boolean used;
 
-  public SentinelCommands(ServiceDirectory directory, ClusterView cluster) {
+  /**
+   * @param hasPort whether this node has a Sentinel port
+   */
+  public SentinelCommands(ServiceDirectory directory, ClusterView cluster, boolean hasPort) {
+    this.hasPort = hasPort;
     this.directory = directory;
     this.cluster = cluster;
   }
@@ -51,15 +58,52 @@ public final class SentinelCommands implements ConnectionExtension {
             Reply.NIL_ARRAY));
     commands.put("sentinel|master", ofService(this::master, NO_MASTER));
     commands.put("sentinel|sentinels", ofService((name, node) -> sentinels(), NO_MASTER));
-    commands.put("sentinel|replicas", ofService((name, node) -> Reply.EMPTY_ARRAY, NO_MASTER));
-    commands.put("sentinel|slaves", ofService((name, node) -> Reply.EMPTY_ARRAY, NO_MASTER));
+    commands.put("sentinel|replicas", ofService((name, node) -> replicas(node), NO_MASTER));
+    commands.put("sentinel|slaves", ofService((name, node) -> replicas(node), NO_MASTER));
     commands.put(
         "sentinel|masters", ConnectionCommand.answering((connection, arguments) -> masters()));
     commands.put(
         "sentinel|myid",
         ConnectionCommand.answering(
             (connection, arguments) -> Reply.Bulk.of(ClusterNode.redisId(cluster.self()))));
+    if (mode == PortMode.SENTINEL) {
+      commands.put("role", ConnectionCommand.answering((connection, arguments) -> role()));
+    } else if (hasPort && mode != PortMode.PLAIN) {
+      // Redis Insight takes a server that answers SENTINEL for nothing else.
+      commands.replaceAll(
+          (name, command) ->
+              ConnectionCommand.answering(
+                  (connection, arguments) -> CommandErrors.unknownCommand(arguments)));
+    }
     return commands;
+  }
+
+  private Reply role() {
+    return Reply.array(
+        Reply.Bulk.of("sentinel"),
+        new Reply.Array(directory.configured().stream().<Reply>map(Reply.Bulk::of).toList()));
+  }
+
+  /** The Sentinel section of INFO. */
+  public List<String> info() {
+    Map<String, ClusterNode> named = directory.named();
+    List<String> lines = new ArrayList<>();
+    for (String name : directory.configured()) {
+      ClusterNode node = named.get(name);
+      if (node != null) {
+        lines.add(
+            "master%d:name=%s,status=ok,address=%s:%d,slaves=%d,sentinels=%d"
+                .formatted(
+                    lines.size(),
+                    name,
+                    node.host(),
+                    node.ports().plain(),
+                    replicasOf(node).size(),
+                    otherSentinels().size() + 1));
+      }
+    }
+    lines.addFirst("sentinel_masters:" + lines.size());
+    return lines;
   }
 
   private ConnectionCommand ofService(BiFunction<String, ClusterNode, Reply> answer, Reply ifNone) {
@@ -91,25 +135,68 @@ public final class SentinelCommands implements ConnectionExtension {
     return describe(
         name,
         node,
+        node.ports().plain(),
         "flags",
         "master",
         "role-reported",
         "master",
         "num-slaves",
-        "0",
+        Integer.toString(replicasOf(node).size()),
         "num-other-sentinels",
-        Integer.toString(cluster.nodes().size() - 1));
+        Integer.toString(otherSentinels().size()));
   }
 
   private Reply sentinels() {
     return new Reply.Array(
-        cluster.nodes().stream()
-            .filter(node -> !node.id().equals(cluster.self()))
-            .map(node -> describe(node.redisId(), node, "flags", "sentinel"))
+        otherSentinels().stream()
+            .map(node -> describe(node.redisId(), node, sentinelPort(node), "flags", "sentinel"))
             .toList());
   }
 
-  private static Reply describe(String name, ClusterNode node, String... more) {
+  private List<ClusterNode> otherSentinels() {
+    return cluster.nodes().stream()
+        .filter(node -> !node.id().equals(cluster.self()) && sentinelPort(node) != 0)
+        .toList();
+  }
+
+  private int sentinelPort(ClusterNode node) {
+    return hasPort ? node.ports().sentinel() : node.ports().plain();
+  }
+
+  private List<ClusterNode> replicasOf(ClusterNode master) {
+    return directory.eligible().stream().filter(node -> hasPort && !node.equals(master)).toList();
+  }
+
+  private Reply replicas(ClusterNode master) {
+    return new Reply.Array(replicasOf(master).stream().map(node -> replica(node, master)).toList());
+  }
+
+  private static Reply replica(ClusterNode node, ClusterNode master) {
+    return describe(
+        node.host() + ":" + replicaPort(node),
+        node,
+        replicaPort(node),
+        "flags",
+        "slave",
+        "role-reported",
+        "slave",
+        "master-link-status",
+        "ok",
+        "master-host",
+        master.host(),
+        "master-port",
+        Integer.toString(master.ports().plain()),
+        "slave-priority",
+        "100",
+        "slave-repl-offset",
+        "0");
+  }
+
+  static int replicaPort(ClusterNode node) {
+    return node.ports().replica() == 0 ? node.ports().plain() : node.ports().replica();
+  }
+
+  private static Reply describe(String name, ClusterNode node, int port, String... more) {
     Stream<String> identity =
         Stream.of(
             "name",
@@ -117,7 +204,7 @@ public final class SentinelCommands implements ConnectionExtension {
             "ip",
             node.host(),
             "port",
-            Integer.toString(node.ports().plain()),
+            Integer.toString(port),
             "runid",
             node.redisId());
     return new Reply.Pairs(

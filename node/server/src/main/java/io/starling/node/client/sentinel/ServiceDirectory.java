@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names a node for each service name, by rendezvous hashing over the nodes that lead a segment. A
  * majority takes those roles from a node that is dead, frozen or cut off, and all nodes learn of
- * that, so they converge without a protocol of their own.
+ * that, so they converge without a protocol of their own. A name that is {@linkplain NamePins
+ * pinned} to one of those nodes stays there.
  */
 public final class ServiceDirectory {
 
@@ -51,12 +52,31 @@ public final class ServiceDirectory {
   private final Map<NodeId, Long> stayingSinceNanos = new TreeMap<>();
   private SortedMap<NodeId, ClusterNode> eligible = Collections.emptySortedMap();
 
+  private NamePins pins = NamePins.NONE;
+
   public ServiceDirectory(List<String> configured) {
     this.configured = List.copyOf(configured);
   }
 
   List<String> configured() {
     return configured;
+  }
+
+  /** The nodes that may be named, in the order of their ids. */
+  public synchronized List<ClusterNode> eligible() {
+    return List.copyOf(eligible.values());
+  }
+
+  /** The configured names that lead to a node. */
+  public synchronized List<String> namesOf(NodeId node) {
+    return configured.stream()
+        .filter(name -> eligible.containsKey(node) && choose(name).id().equals(node))
+        .toList();
+  }
+
+  /** The node of each name that is announced. */
+  synchronized Map<String, ClusterNode> named() {
+    return new LinkedHashMap<>(named);
   }
 
   /** Null if this node knows of none that serves. */
@@ -76,12 +96,16 @@ public final class ServiceDirectory {
   }
 
   /** Takes the present candidates, and returns what is to be announced. */
-  public synchronized List<Switch> update(List<Candidate> candidates, long nowNanos) {
+  public synchronized List<Switch> update(
+      List<Candidate> candidates, NamePins latest, long nowNanos) {
+    boolean pinsChanged = !latest.equals(pins);
+    pins = latest;
     SortedMap<NodeId, ClusterNode> before = eligible;
     eligible = best(candidates, nowNanos);
-    if (eligible.isEmpty() || eligible.equals(before)) {
+    if (eligible.isEmpty() || (eligible.equals(before) && !pinsChanged)) {
       return List.of();
     }
+
     configured.forEach(name -> named.computeIfAbsent(name, this::choose));
     List<Switch> switches = new ArrayList<>();
     for (Map.Entry<String, ClusterNode> each : named.entrySet()) {
@@ -118,10 +142,13 @@ public final class ServiceDirectory {
   }
 
   private ClusterNode choose(String name) {
-    return Objects.requireNonNull(
-        eligible.get(
-            Rendezvous.ranked(name.hashCode(), List.copyOf(eligible.keySet()), NodeId::low)
-                .getFirst()));
+    ClusterNode pinned = pins.of(name).map(pin -> eligible.get(pin.node())).orElse(null);
+    return pinned != null
+        ? pinned
+        : Objects.requireNonNull(
+            eligible.get(
+                Rendezvous.ranked(name.hashCode(), List.copyOf(eligible.keySet()), NodeId::low)
+                    .getFirst()));
   }
 
   private static String address(ClusterNode node) {

@@ -27,8 +27,13 @@ public final class InfoReport {
   /** The release of Redis whose commands and texts Starling speaks. */
   public static final String REDIS_VERSION = "7.4.0";
 
+  /** The replication section of a port that takes writes, and has no replication stream. */
+  public static final List<String> MASTER = List.of("role:master", "connected_slaves:0");
+
   private static final String UNITS = "BKMGTP";
   private static final Set<String> NOT_BY_DEFAULT = Set.of("commandstats", "latencystats");
+  private static final Set<String> OF_SENTINEL =
+      Set.of("Server", "Clients", "Stats", "CPU", "Sentinel");
   private static final int RUN_ID_BYTES = 20;
 
   private final ServerFacts facts;
@@ -75,11 +80,19 @@ public final class InfoReport {
   /**
    * Where it was asked.
    *
-   * @param mode {@code standalone} or {@code cluster}
+   * @param mode {@code standalone}, {@code cluster} or {@code sentinel}
    * @param number of the port
    * @param maxclients the limit in force
+   * @param replication the lines of that section
    */
-  public record AtPort(String mode, int number, int maxclients, LatencySettings latency) {}
+  public record AtPort(
+      String mode, int number, int maxclients, LatencySettings latency, List<String> replication) {
+
+    /** A port with the role of a master. */
+    public AtPort(String mode, int number, int maxclients, LatencySettings latency) {
+      this(mode, number, maxclients, latency, MASTER);
+    }
+  }
 
   /**
    * The sections asked for.
@@ -128,7 +141,7 @@ public final class InfoReport {
     sections.put("Memory", memory(facts.memory()));
     sections.put("Persistence", persistence());
     sections.put("Stats", statistics());
-    sections.put("Replication", lines("role:master", "connected_slaves:0"));
+    sections.put("Replication", new ArrayList<>(port.replication()));
     sections.put("CPU", processor(facts.processor()));
     if (selected.test("commandstats")) {
       sections.put("Commandstats", CommandSections.commands(clients.commands()));
@@ -144,6 +157,11 @@ public final class InfoReport {
     }
     for (Section section : facts.sections()) {
       sections.computeIfAbsent(section.name(), name -> new ArrayList<>()).addAll(section.lines());
+    }
+    if (port.mode().equals("sentinel")) {
+      sections.keySet().retainAll(OF_SENTINEL);
+    } else {
+      sections.remove("Sentinel");
     }
     return sections;
   }

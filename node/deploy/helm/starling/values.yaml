@@ -1,0 +1,73 @@
+# See docs/operate/kubernetes.md.
+
+# No image is published. Build node/deploy/docker/Dockerfile and push it to your registry.
+image: localhost/starling:dev
+imagePullSecrets: []
+
+# The number of pods, at least 3. Unset, a new cluster has 3, and an upgrade keeps those that there are.
+replicas: null
+
+# A Secret with the keys `secret` and `password`. If empty, the chart creates one, and keeps it on uninstall.
+existingSecret: ""
+
+# Memory covers maxmemory, the 2 GiB heap, and 1 GiB for incoming copies, file overhead and the JVM.
+# A CPU limit could stall a primary beyond its lease.
+maxmemory: 1gb
+resources:
+  requests: {cpu: "1", memory: 4Gi}
+  limits: {memory: 4Gi}
+storage:
+  size: 10Gi
+  className: ""
+
+# The longest that a stop may take. It takes long only when pods stop together and have to hand over copies.
+stopTimeoutSeconds: 300
+
+# Further settings of the nodes by name, such as `maxmemory-policy: allkeys-lru`.
+settings:
+  # node-redis never returns from a pod's address to the Service's.
+  maint-notifications: not-node-redis
+
+zones:
+  # Whether pods must spread evenly over zones, and use separate machines. Set both in production.
+  required: false
+  separateMachines: false
+nodeSelector: {}
+tolerations: []
+podAnnotations: {}
+
+sentinel:
+  enabled: true
+  names: [mymaster]
+
+tls:
+  # A Secret with tls.crt, tls.key and ca.crt. It turns on TLS for clients, peers and the admin port.
+  existingSecret: ""
+
+# A PodMonitor and a PrometheusRule for the Prometheus Operator.
+monitoring:
+  enabled: false
+  labels: {}
+
+# Predictive scaling. KEDA must be installed.
+keda:
+  enabled: false
+  minReplicas: 3
+  maxReplicas: 9
+
+backup:
+  enabled: false
+  schedule: "0 3 * * *"
+  # By default, backups go to a volume, which keeps the newest ones.
+  keep: 7
+  storage:
+    size: 20Gi
+    className: ""
+  # Or to this shell command's standard input, such as: rclone rcat "s3:backups/$BACKUP_NAME"
+  pipeTo: ""
+  # Starling's image with that program added, and its credentials.
+  image: ""
+  envFrom: []
+  resources:
+    requests: {cpu: 250m, memory: 1Gi}
+    limits: {memory: 4Gi}

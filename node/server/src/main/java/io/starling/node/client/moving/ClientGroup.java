@@ -1,0 +1,43 @@
+package io.starling.node.client.moving;
+
+import io.starling.node.client.connection.Connection;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Connections that move together. That is a single one, except with redis-py, which moves its whole
+ * pool when any connection is told to.
+ *
+ * @param key differs between the groups of a node, and stays the same while one exists
+ */
+public record ClientGroup(String key, List<Connection> connections) {
+
+  public static List<ClientGroup> of(List<Connection> all) {
+    Map<String, List<Connection>> byKey = new LinkedHashMap<>();
+    all.forEach(each -> byKey.computeIfAbsent(keyOf(each), unused -> new ArrayList<>()).add(each));
+    return byKey.entrySet().stream()
+        .map(each -> new ClientGroup(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  private static String keyOf(Connection connection) {
+    return MaintenanceNotices.areWanted(connection)
+            && connection.session().libraryName().startsWith("redis-py")
+            && connection.remoteAddress() instanceof InetSocketAddress remote
+        ? remote.getHostString() + " " + connection.session().name()
+        : Long.toString(connection.id());
+  }
+
+  /** Whether it can be told where to go. */
+  public boolean isNotified() {
+    return MaintenanceNotices.areWanted(connections.getFirst());
+  }
+
+  /** The requests that it has sent; perhaps without the latest. */
+  public long requestCount() {
+    return connections.stream().mapToLong(Connection::requestCount).sum();
+  }
+}

@@ -1,0 +1,117 @@
+package io.starling.node.client.moving;
+
+import io.netty.util.AttributeKey;
+import io.starling.node.client.cluster.ClusterNode;
+import io.starling.node.client.cluster.ClusterView;
+import io.starling.node.client.connection.Arguments;
+import io.starling.node.client.connection.Connection;
+import io.starling.node.client.connection.ConnectionCommand;
+import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.PortMode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.resp.RespVersion;
+import io.starling.node.settings.ClientMoveSettings.Notifies;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** CLIENT MAINT_NOTIFICATIONS, and the MOVING message that it asks for. */
+public final class MaintenanceNotices implements ConnectionExtension {
+
+  /** For so long Lettuce and redis-py connect to the new address: longer than most restarts. */
+  static final Duration VALIDITY = Duration.ofSeconds(30);
+
+  /** A client that wants no address reconnects after half of this. */
+  private static final Duration VALIDITY_WITHOUT_ADDRESS = Duration.ofSeconds(2);
+
+  private static final AttributeKey<EndpointType> WANTED =
+      AttributeKey.valueOf("moving-endpoint-type");
+  private static final int SWITCH = 2;
+
+  private final ClusterView cluster;
+  private final Notifies notifies;
+
+  public MaintenanceNotices(ClusterView cluster, Notifies notifies) {
+    this.cluster = cluster;
+    this.notifies = notifies;
+  }
+
+  @Override
+  public Map<String, ConnectionCommand> commands(PortMode mode) {
+    return Map.of("client|maint_notifications", ConnectionCommand.answering(this::configure));
+  }
+
+  @Override
+  public void onReset(Connection connection) {
+    connection.attribute(WANTED).set(null);
+  }
+
+  /** Libraries that ask by default carry on without notifications after an error. */
+  private Reply configure(Connection connection, List<byte[]> arguments) {
+    List<String> words = arguments.stream().skip(SWITCH).map(Arguments::word).toList();
+    if (words.equals(List.of("off"))) {
+      onReset(connection);
+      return Reply.OK;
+    }
+    EndpointType type = typeIn(words).orElse(null);
+    if (type == null) {
+      return Arguments.SYNTAX_ERROR;
+    }
+    if (connection.session().version() != RespVersion.RESP3) {
+      return Arguments.error("maintenance notifications need RESP3; send HELLO 3 first");
+    }
+    if (type != EndpointType.NONE && !notifies.includes(connection.session().libraryName())) {
+      return Arguments.error(
+          "the setting maint-notifications allows this client only moving-endpoint-type none");
+    }
+    if (cluster
+        .ownNode()
+        .filter(own -> type.suits(own.host(), connection.localAddress()))
+        .isEmpty()) {
+      return Arguments.error("the nodes advertise no address of this moving-endpoint-type");
+    }
+    connection.attribute(WANTED).set(type);
+    return Reply.OK;
+  }
+
+  private static Optional<EndpointType> typeIn(List<String> words) {
+    if (words.equals(List.of("on"))) {
+      return Optional.of(EndpointType.INTERNAL_IP);
+    }
+    return words.size() == 3 && words.subList(0, 2).equals(List.of("on", "moving-endpoint-type"))
+        ? EndpointType.named(words.getLast())
+        : Optional.empty();
+  }
+
+  /** Whether a client can be told to move. Cluster clients and Sentinels are not. Any thread. */
+  static boolean areWanted(Connection connection) {
+    return connection.mode() == PortMode.PLAIN && connection.attribute(WANTED).get() != null;
+  }
+
+  /**
+   * Tells a client to move, in its connection's loop.
+   *
+   * @param sequence the same for all connections of one decision, so that a pool acts once
+   * @return false if it cannot be told
+   */
+  static boolean send(Connection connection, long sequence, ClusterNode to) {
+    EndpointType type = connection.attribute(WANTED).get();
+    if (!areWanted(connection)
+        || type == null
+        || connection.session().version() != RespVersion.RESP3
+        || !type.suits(to.host(), connection.localAddress())) {
+      return false;
+    }
+    boolean named = type != EndpointType.NONE;
+    connection.pushMove(
+        new Reply.Aggregate(
+            Reply.Aggregate.Kind.PUSH,
+            List.of(
+                Reply.Bulk.of("MOVING"),
+                Reply.number(sequence),
+                Reply.number((named ? VALIDITY : VALIDITY_WITHOUT_ADDRESS).toSeconds()),
+                named ? Reply.Bulk.of(to.host() + ":" + to.ports().plain()) : Reply.NIL)));
+    return true;
+  }
+}

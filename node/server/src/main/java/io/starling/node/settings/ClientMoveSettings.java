@@ -1,0 +1,23 @@
+package io.starling.node.settings;
+
+/**
+ * How a node sends clients to other nodes.
+ *
+ * @param notifies which clients may ask for a MOVING that names another node's address
+ * @param closesForLoad whether overload is a reason to close the other connections
+ */
+public record ClientMoveSettings(Notifies notifies, boolean closesForLoad) {
+
+  /** The values of {@code maint-notifications}. */
+  public enum Notifies {
+    YES,
+    NO,
+    /** That library keeps the new address for good, and so stops using a load balancer. */
+    NOT_NODE_REDIS;
+
+    /** Whether a client with this CLIENT SETINFO LIB-NAME gets addresses. */
+    public boolean includes(String library) {
+      return this == YES || (this == NOT_NODE_REDIS && !library.startsWith("node-redis"));
+    }
+  }
+}
