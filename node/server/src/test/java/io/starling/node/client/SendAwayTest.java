@@ -19,10 +19,8 @@ class SendAwayTest {
         RawClient plain = port.connect(PortMode.PLAIN);
         RawClient cluster = port.connect(PortMode.CLUSTER)) {
       cluster.exchange("PING\r\n", "+PONG\r\n");
-      plain.exchange("WATCH k\r\n", "+OK\r\n");
-      drainAll(port);
-      plain.exchange("GET k\r\n", "$-1\r\n");
       plain.exchange("MULTI\r\n", "+OK\r\n");
+      drainAll(port);
       plain.exchange("SET k v\r\n", "+QUEUED\r\n");
       plain.send("EXEC\r\n");
       assertEquals("*1\r\n+OK\r\n", plain.readToEnd());

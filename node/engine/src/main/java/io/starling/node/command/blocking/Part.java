@@ -126,6 +126,10 @@ final class Part implements Registration.Holder {
     return line != null && line.isNext(Objects.requireNonNull(member));
   }
 
+  boolean mayHaveTurn() {
+    return line != null && line.mayHaveTurn(Objects.requireNonNull(member));
+  }
+
   /** Makes up for the first attempt that joining a line has saved. */
   void skipLineUnlessConfirmed() {
     if (!skipsLine && !isConfirmed()) {

@@ -269,7 +269,7 @@ final class Parts {
       if (registration.isUnavailable()) {
         continue;
       }
-      if (!registration.isAnsweredSince(since)) {
+      if (!registration.isAnsweredSince(since) || part.mayHaveTurn()) {
         registration.askOnceSince(
             since,
             part.isInLine() ? Registration.Request.KEEP_ALIVE : Registration.Request.RENEWAL);

@@ -52,6 +52,10 @@ final class SharedLine implements Registration.Holder {
   private @Nullable Member last;
   private Finding latest = Finding.UNDECIDED;
   private long emptyAt;
+
+  /** The stamp of a wake-up that no answer has followed up; 0 if there is none. */
+  private long wokenAt;
+
   private long usedNanos;
   private long lastTicket = 1;
 
@@ -138,6 +142,11 @@ final class SharedLine implements Registration.Holder {
     return latest.hasElements() && member.equals(head());
   }
 
+  /** Whether the primary may have given this member the turn since the latest finding. */
+  boolean mayHaveTurn(Member member) {
+    return wokenAt != 0 && member.equals(head());
+  }
+
   private @Nullable Member head() {
     Member head = first;
     while (head != null && head.part.isStalled()) {
@@ -190,6 +199,7 @@ final class SharedLine implements Registration.Holder {
   @Override
   public void wokenByPrimary() {
     latest = Finding.AWAITS_TURN;
+    wokenAt = waits.stamp();
     refresh();
   }
 
@@ -198,6 +208,9 @@ final class SharedLine implements Registration.Holder {
     // A woken line without members must pass its turn on, even if a large request holds the key.
     boolean mayHaveElements = finding != Finding.UNAVAILABLE || latest.hasElements();
     latest = finding;
+    if (askedAt > wokenAt && finding != Finding.UNAVAILABLE) {
+      wokenAt = 0;
+    }
     if (clock > 0) {
       earlierClockOffset = clockOffset;
       clockOffset = clock - waits.host().nanos() / NANOS_A_TICKET;

@@ -224,4 +224,26 @@ class SharedLinesTest extends FakeCluster {
     deliverWakeUps();
     assertEquals("4 job", worker.answer);
   }
+
+  @Test
+  void aKeyIsNotPassedWhileTheRenewalAfterItsWakeUpIsUnderWay() {
+    new Worker(1, "brpop 7 0");
+    Worker ahead = new Worker(1, "brpop 7 2 0");
+    pass(2);
+    Worker worker = new Worker(0, WIDE + 0);
+    push(7, 2);
+    wakeUps.clear();
+    ahead.wake(1);
+    pass(30);
+    push(4);
+    deliverWakeUps();
+
+    ahead.command.interrupt(Reply.NIL_ARRAY);
+    down.add(2);
+    deliverWakeUps();
+    pass(50);
+    down.clear();
+    pass(200);
+    assertEquals("2 job", worker.answer);
+  }
 }
