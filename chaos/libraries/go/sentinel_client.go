@@ -14,8 +14,8 @@ import (
 func main() {
 	password := os.Getenv("PASSWORD")
 	options := redis.FailoverOptions{MasterName: "mymaster", Password: password, SentinelPassword: password}
-	for _, port := range strings.Split(os.Getenv("PORTS"), ",") {
-		options.SentinelAddrs = append(options.SentinelAddrs, "127.0.0.1:"+port)
+	for _, host := range strings.Split(os.Getenv("HOSTS"), ",") {
+		options.SentinelAddrs = append(options.SentinelAddrs, host+":26379")
 	}
 	client := redis.NewFailoverClient(&options)
 	for {

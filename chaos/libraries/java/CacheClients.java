@@ -37,8 +37,7 @@ class CacheClients {
   }
 
   private static StatefulRedisConnection<String, String> connect(int node) {
-    String port = System.getenv("PORTS").split(",")[node];
-    return RedisClient.create("redis://:" + System.getenv("PASSWORD") + "@127.0.0.1:" + port)
-        .connect();
+    String host = System.getenv("HOSTS").split(",")[node];
+    return RedisClient.create("redis://:" + System.getenv("PASSWORD") + "@" + host).connect();
   }
 }

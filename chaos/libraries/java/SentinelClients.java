@@ -9,7 +9,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.redisson.Redisson;
 import org.redisson.config.Config;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -18,11 +17,10 @@ import redis.clients.jedis.RedisSentinelClient;
 
 /** Writes through Sentinel discovery; see client-faults. */
 class SentinelClients {
-  private static final String HOST = "127.0.0.1";
+  private static final int PORT = 26379;
   private static final String NAME = "mymaster";
   private static final String PASSWORD = System.getenv("PASSWORD");
-  private static final List<Integer> PORTS =
-      Stream.of(System.getenv("PORTS").split(",")).map(Integer::valueOf).toList();
+  private static final List<String> HOSTS = List.of(System.getenv("HOSTS").split(","));
 
   public static void main(String[] arguments) {
     repeat("Jedis", jedis());
@@ -37,7 +35,7 @@ class SentinelClients {
         RedisSentinelClient.builder()
             .masterName(NAME)
             .sentinels(
-                PORTS.stream().map(port -> new HostAndPort(HOST, port)).collect(Collectors.toSet()))
+                HOSTS.stream().map(host -> new HostAndPort(host, PORT)).collect(Collectors.toSet()))
             .sentinelClientConfig(login)
             .clientConfig(login)
             .build();
@@ -51,7 +49,7 @@ class SentinelClients {
             .withSentinelMasterId(NAME)
             .withPassword(PASSWORD.toCharArray())
             .withTimeout(Duration.ofSeconds(2));
-    PORTS.forEach(port -> uri.withSentinel(HOST, port, PASSWORD));
+    HOSTS.forEach(host -> uri.withSentinel(host, PORT, PASSWORD));
     return uri.build();
   }
 
@@ -79,7 +77,7 @@ class SentinelClients {
   private static Runnable redisson() {
     Config config = new Config().setPassword(PASSWORD);
     var servers = config.useSentinelServers().setMasterName(NAME);
-    PORTS.forEach(port -> servers.addSentinelAddress("redis://" + HOST + ":" + port));
+    HOSTS.forEach(host -> servers.addSentinelAddress("redis://" + host + ":" + PORT));
     return Redisson.create(config).getAtomicLong("Redisson")::incrementAndGet;
   }
 

@@ -2,9 +2,7 @@
 import { setTimeout } from "node:timers/promises";
 import { BasicClientSideCache, createClient } from "@redis/client";
 
-const urls = process.env.PORTS.split(",").map(
-  (port) => `redis://:${process.env.PASSWORD}@127.0.0.1:${port}`,
-);
+const urls = process.env.HOSTS.split(",").map((host) => `redis://:${process.env.PASSWORD}@${host}`);
 const cache = new BasicClientSideCache();
 const reader = await createClient({ url: urls[0], RESP: 3, clientSideCache: cache }).connect();
 const writer = await createClient({ url: urls[1] }).connect();

@@ -7,10 +7,10 @@ import time
 import redis
 from redis.cache import CacheConfig
 
-ports = [int(port) for port in os.environ["PORTS"].split(",")]
-options = {"host": "127.0.0.1", "password": os.environ["PASSWORD"]}
-reader = redis.Redis(port=ports[0], protocol=3, cache_config=CacheConfig(), **options)
-writer = redis.Redis(port=ports[1], **options)
+hosts = os.environ["HOSTS"].split(",")
+options = {"password": os.environ["PASSWORD"]}
+reader = redis.Redis(host=hosts[0], protocol=3, cache_config=CacheConfig(), **options)
+writer = redis.Redis(host=hosts[1], **options)
 keys = [f"redis-py:{n}" for n in range(20)]
 for turn in itertools.count():
     try:

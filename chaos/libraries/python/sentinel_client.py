@@ -7,7 +7,7 @@ import redis
 
 # Without a timeout, redis-py waits for a frozen node forever.
 options = {"password": os.environ["PASSWORD"], "socket_timeout": 1}
-nodes = [("127.0.0.1", int(port)) for port in os.environ["PORTS"].split(",")]
+nodes = [(host, 26379) for host in os.environ["HOSTS"].split(",")]
 client = redis.Sentinel(nodes, sentinel_kwargs=options).master_for("mymaster", **options)
 while True:
     try:

@@ -21,6 +21,8 @@ x-node: &node
     STARLING_SECRET_FILE: /run/secrets/secret
     STARLING_PASSWORD_FILE: /run/secrets/password
     STARLING_ADMIN_AUTH: always
+    # Clients on the host cannot resolve the names of the services.
+    STARLING_MAINT_NOTIFICATIONS: "no"
 
 services:
   starling-1:

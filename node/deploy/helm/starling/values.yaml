@@ -8,6 +8,7 @@ imagePullSecrets: []
 replicas: null
 
 # A Secret with the keys `secret` and `password`. If empty, the chart creates one, and keeps it on uninstall.
+# Set it with `helm template` and Argo CD: they cannot read the cluster, and would make new values each time.
 existingSecret: ""
 
 # Memory covers maxmemory, the 2 GiB heap, and 1 GiB for incoming copies, file overhead and the JVM.

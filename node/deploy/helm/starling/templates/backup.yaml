@@ -32,10 +32,11 @@ spec:
                   BACKUP_NAME={{ $name }}-`date -u +%Y%m%dT%H%M%SZ`.lz4
                   export BACKUP_NAME
                   backup() {
-                    starling backup "$1" --host "$BACKUP_HOST" --password-file /etc/starling/password{{ if $tls }} --tls-ca /etc/starling-tls/ca.crt{{ end }}
+                    starling backup "$@" --host "$BACKUP_HOST" --password-file /etc/starling/password{{ if $tls }} --tls-ca /etc/starling-tls/ca.crt{{ end }}
                   }
                   {{- if $backup.pipeTo }}
-                  backup - | sh -c "$BACKUP_PIPE"
+                  backup - --no-record | sh -c "$BACKUP_PIPE"
+                  backup --record-only
                   {{- else }}
                   cd "$BACKUP_DIRECTORY"
                   backup "$BACKUP_NAME"

@@ -63,7 +63,8 @@ class StopTogetherTest {
   }
 
   private static Machine mayExit(Stage stage, List<NodeId> staying, List<Machine> running) {
-    StopQuorum quorum = new StopQuorum(staying, running.stream().map(Machine::id).toList());
+    StopQuorum quorum =
+        new StopQuorum(staying, staying, running.stream().map(Machine::id).toList());
     SortedMap<Integer, List<NodeId>> members = members(stage);
     return running.stream()
         .filter(each -> quorum.waitingAt(each.id(), members) == 0)

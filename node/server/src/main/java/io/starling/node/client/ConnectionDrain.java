@@ -61,8 +61,10 @@ final class ConnectionDrain {
 
   /** Begins now, for a node that runs on. */
   void begin() {
-    interruptWait(/* notified= */ false);
-    begin(TIMEOUTS_MAX);
+    if (!wanted) {
+      begin(TIMEOUTS_MAX);
+      interruptWait();
+    }
   }
 
   private void begin(int furtherTimeouts) {
@@ -76,22 +78,32 @@ final class ConnectionDrain {
     if (furtherTimeouts > 0 && isInTransaction()) {
       connection.schedule(() -> closeAfter(furtherTimeouts - 1), TIMEOUT);
     } else {
-      connection.end();
-      interruptWait(/* notified= */ false);
-      connection.resume();
+      close();
     }
+  }
+
+  private void close() {
+    wanted = true;
+    connection.end();
+    interruptWait();
+    connection.resume();
+  }
+
+  private void interruptWait() {
+    port.dispatch().extensions().forEach(extension -> extension.onSentAway(connection.handle()));
+  }
+
+  boolean hasBegun() {
+    return wanted;
   }
 
   /** The client was told to move. It does so once its requests are answered. */
   void onMoving() {
     moving = true;
-    interruptWait(/* notified= */ true);
   }
 
-  private void interruptWait(boolean notified) {
-    port.dispatch()
-        .extensions()
-        .forEach(extension -> extension.onSentAway(connection.handle(), notified));
+  boolean isMoving() {
+    return moving;
   }
 
   /** A request was taken. */
@@ -103,7 +115,12 @@ final class ConnectionDrain {
   void onFailure(ErrorCode code) {
     boolean unserved = code == ErrorCode.CLUSTERDOWN || code == ErrorCode.UNKNOWN;
     if (unserved && port.directory().isCutOff() && port.dispatch().mode().servesAnyKey()) {
-      connection.end();
+      // A client that repeats unanswered commands elsewhere would run half of a transaction.
+      if (isInTransaction()) {
+        begin();
+      } else {
+        close();
+      }
     }
   }
 

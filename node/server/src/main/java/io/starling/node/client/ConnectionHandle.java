@@ -148,6 +148,16 @@ record ConnectionHandle(
   }
 
   @Override
+  public boolean isSentAway() {
+    return connection.draining().hasBegun();
+  }
+
+  @Override
+  public boolean isMoving() {
+    return connection.draining().isMoving();
+  }
+
+  @Override
   public long id() {
     return connection.id();
   }

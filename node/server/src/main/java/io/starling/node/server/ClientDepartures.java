@@ -15,6 +15,7 @@ import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,9 @@ final class ClientDepartures {
 
   /** Clients that only wait get no error that would end their connections. */
   private static final Duration WAITERS_AFTER = Duration.ofSeconds(4);
+
+  /** Some come back to this node, until a load balancer has dropped it. */
+  private static final Duration WAITERS_AGAIN = Duration.ofSeconds(10);
 
   /** In which the other nodes hear that this one leaves, and stop naming it. */
   private static final Duration GOSSIP = Duration.ofSeconds(2);
@@ -53,8 +57,8 @@ final class ClientDepartures {
   private final ClientDirectory directory;
   private final ClientMover mover;
   private Stage stage = Stage.NONE;
-  private @Nullable Long cutOffSinceNanos;
-  private boolean waitersSent;
+  private @Nullable Long sweepAtNanos;
+  private boolean warned;
   private boolean stopping;
 
   ClientDepartures(
@@ -81,7 +85,7 @@ final class ClientDepartures {
       if (!orders.isEmpty()) {
         LOG.info("Sending {} client(s) to other nodes before this one leaves", orders.size());
       }
-      mover.send(orders, GOSSIP, parts.settings().balance().evacuation());
+      var unused = mover.send(orders, GOSSIP, parts.settings().balance().evacuation());
     }
   }
 
@@ -98,21 +102,17 @@ final class ClientDepartures {
   }
 
   /** Tells the clients that asked for it to move, and returns when the last was told. */
-  void beforeStop() {
-    Duration period;
+  void beforeStop(long deadlineNanos) {
+    CompletableFuture<Void> told;
     synchronized (this) {
       stopping = true;
       List<ClientMover.Order> orders = orders(/* mayClose= */ false);
-      period =
-          STOP_INTERVAL.multipliedBy(
-              Math.min(orders.size(), STOP_SPREAD_MAX.dividedBy(STOP_INTERVAL)));
-      mover.send(orders, Duration.ZERO, period);
+      long steps = Math.min(orders.size(), STOP_SPREAD_MAX.dividedBy(STOP_INTERVAL));
+      told = mover.send(orders, Duration.ZERO, STOP_INTERVAL.multipliedBy(steps));
     }
-    try {
-      TimeUnit.NANOSECONDS.sleep(period.toNanos());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    long nanos =
+        Math.min(STOP_SPREAD_MAX.plusSeconds(1).toNanos(), deadlineNanos - System.nanoTime());
+    told.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).join();
   }
 
   private List<ClientMover.Order> orders(boolean mayClose) {
@@ -146,15 +146,18 @@ final class ClientDepartures {
     boolean cutOff = isCutOff();
     directory.setCutOff(cutOff);
     if (!cutOff) {
-      cutOffSinceNanos = null;
-      waitersSent = false;
-    } else if (cutOffSinceNanos == null) {
-      cutOffSinceNanos = nowNanos;
-    } else if (!waitersSent && nowNanos - cutOffSinceNanos >= WAITERS_AFTER.toNanos()) {
-      waitersSent = true;
-      LOG.warn(
-          "This node reaches less than half of the segments; closing the connections that it cannot serve");
-      mover.send(waiters(), Duration.ZERO, Duration.ofSeconds(1));
+      sweepAtNanos = null;
+      warned = false;
+    } else if (sweepAtNanos == null) {
+      sweepAtNanos = nowNanos + WAITERS_AFTER.toNanos();
+    } else if (nowNanos - sweepAtNanos >= 0) {
+      if (!warned) {
+        LOG.warn(
+            "This node reaches less than half of the segments; closing the connections that it cannot serve");
+      }
+      warned = true;
+      sweepAtNanos = nowNanos + WAITERS_AGAIN.toNanos();
+      var unused = mover.send(waiters(), Duration.ZERO, Duration.ofSeconds(1));
     }
   }
 

@@ -61,7 +61,7 @@ final class ClientServer {
   private final ImportHold importHold;
   private final SentinelService sentinel;
   private final ClientPorts ports;
-  private final ClientMover mover = new ClientMover();
+  private final ClientMover mover;
   private final ClientDepartures departures;
   private final ClientShedding shedding;
 
@@ -69,6 +69,7 @@ final class ClientServer {
     DataDisk disk = parts.disk();
     NodeLoops loops = parts.loops();
     this.parts = parts;
+    this.mover = new ClientMover(random.nextInt(1 << 30));
     this.services = data.services();
 
     Broker ofSentinel =

@@ -121,7 +121,7 @@ final class ClientShedding {
           "This node's clients overload it; moving {} client(s) and the Sentinel names {}",
           orders.size(),
           pins.stream().map(NamePins.Pin::name).toList());
-      mover.send(orders, Duration.ZERO, SPREAD);
+      var unused = mover.send(orders, Duration.ZERO, SPREAD);
       pin(pins, groups);
     }
   }
@@ -142,7 +142,7 @@ final class ClientShedding {
             .thenAccept(
                 outcome -> {
                   if (outcome.equals(Reply.OK)) {
-                    mover.send(closings, NAME_DELAY, SPREAD);
+                    var unusedToo = mover.send(closings, NAME_DELAY, SPREAD);
                   } else {
                     LOG.warn("Could not move Sentinel names: {}", outcome);
                   }

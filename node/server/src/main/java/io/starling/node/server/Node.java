@@ -237,7 +237,7 @@ public final class Node implements RunningNode {
     rehearsal.cancel();
     clients.sentinel().announceStop();
     control.handOver(limit);
-    clients.departures().beforeStop();
+    clients.departures().beforeStop(deadline);
     data.snapshots().stop();
     clients.ports().drainWithin(Duration.ofNanos(deadline - System.nanoTime()));
     lineage.publishNow();

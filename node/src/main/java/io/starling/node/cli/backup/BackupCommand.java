@@ -45,6 +45,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FILE",
+      arity = "0..1",
       description = "The backup file, or - for standard output; with --verify, for standard input.")
   private Path file = Path.of("");
 
@@ -52,6 +53,16 @@ public final class BackupCommand implements Callable<Integer> {
       names = "--verify",
       description = "Check an existing FILE instead of writing one. Needs no cluster.")
   private boolean verify;
+
+  @Option(
+      names = "--no-record",
+      description = "Do not reset the cluster's backup age, as when an upload follows.")
+  private boolean noRecord;
+
+  @Option(
+      names = "--record-only",
+      description = "Reset the backup age, once that upload has succeeded. Takes no FILE.")
+  private boolean recordOnly;
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
@@ -80,7 +91,16 @@ public final class BackupCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
     }
-    if (verify) {
+    if (recordOnly != file.toString().isEmpty() || (recordOnly && (verify || noRecord))) {
+      throw new ParameterException(
+          spec.commandLine(),
+          recordOnly
+              ? "--record-only takes no FILE, --verify or --no-record"
+              : "Missing required parameter: 'FILE'");
+    }
+    if (recordOnly) {
+      recordNow();
+    } else if (verify) {
       output.print(verify());
     } else if (StandardStreams.isMeantBy(file)) {
       output.printAside(stream());
@@ -132,14 +152,31 @@ public final class BackupCommand implements Callable<Integer> {
       output.warn(
           "Warning: the backup lacks announced events and load history, because the node runs an earlier release.");
     }
-    try (RespClient client = RespClient.connect(source, NOTE_TIMEOUT)) {
-      client.call("REPLCONF", "backup-stored", Long.toString(inventory.manifest().instantMillis()));
+    try {
+      if (!noRecord) {
+        record(source, inventory.manifest().instantMillis());
+      }
     } catch (IOException e) {
       output.warn(
           "Warning: the backup is complete, but the cluster's metrics will not show it: "
               + Report.reason(e));
     }
     return report("Wrote", bytes, inventory);
+  }
+
+  /** The node takes its own time for an instant in the future. */
+  private void recordNow() throws CommandFailedException {
+    try {
+      record(connection.endpoint(), Long.MAX_VALUE);
+    } catch (IOException e) {
+      throw new CommandFailedException("cannot reset the backup age: " + Report.reason(e));
+    }
+  }
+
+  private static void record(Endpoint source, long instantMillis) throws IOException {
+    try (RespClient client = RespClient.connect(source, NOTE_TIMEOUT)) {
+      client.call("REPLCONF", "backup-stored", Long.toString(instantMillis));
+    }
   }
 
   private Report report(String verb, long bytes, Inventory inventory) {

@@ -13,9 +13,10 @@ import java.util.function.Function;
  * nodes stay to hold one.
  *
  * @param staying the nodes that are there, and not stopping
+ * @param receiving those of them that take new copies
  * @param stopping the nodes that are still there
  */
-public record StopQuorum(List<NodeId> staying, List<NodeId> stopping) {
+public record StopQuorum(List<NodeId> staying, List<NodeId> receiving, List<NodeId> stopping) {
 
   public static StopQuorum of(List<Member> present, Function<NodeId, NodeLifecycle> lifecycles) {
     List<NodeId> staying = new ArrayList<>();
@@ -23,7 +24,10 @@ public record StopQuorum(List<NodeId> staying, List<NodeId> stopping) {
     for (NodeId node : present.stream().map(Member::nodeId).sorted().toList()) {
       (lifecycles.apply(node) == NodeLifecycle.STOPS ? stopping : staying).add(node);
     }
-    return new StopQuorum(staying, stopping);
+    return new StopQuorum(
+        staying,
+        staying.stream().filter(node -> !lifecycles.apply(node).isLeaving()).toList(),
+        stopping);
   }
 
   /** Whether a segment with these members needs a copy that is on a stopping node. */
@@ -31,7 +35,9 @@ public record StopQuorum(List<NodeId> staying, List<NodeId> stopping) {
     int majority = members.size() / 2 + 1;
     long stay = members.stream().filter(staying::contains).count();
     long stop = members.stream().filter(stopping::contains).count();
-    return stay < majority && stay + stop >= majority && staying.size() >= majority;
+    return stay < majority
+        && stay + stop >= majority
+        && stay + receiving.stream().filter(node -> !members.contains(node)).count() >= majority;
   }
 
   /** The number of segments for which a stopping node should wait. */

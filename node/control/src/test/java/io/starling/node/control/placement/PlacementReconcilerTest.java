@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -334,5 +335,16 @@ class PlacementReconcilerTest {
     die(2);
     run(3);
     assertEquals(Set.of(id(1), id(2), id(4)), Set.copyOf(aim.get(0).members()));
+  }
+
+  @Test
+  void aStopDoesNotWaitForANodeThatTakesNoCopies() {
+    membersWhenStopping(4, 2, 3);
+    Supplier<Long> waiting =
+        () ->
+            StopQuorum.of(members, reconciler::leaveOf).waitingAt(id(2), configurations.members());
+    assertEquals(SEGMENTS, waiting.get());
+    leaves.put(id(4), NodeLifecycle.DRAINS);
+    assertEquals(0, waiting.get());
   }
 }

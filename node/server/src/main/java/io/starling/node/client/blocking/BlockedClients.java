@@ -170,9 +170,14 @@ public final class BlockedClients implements ConnectionExtension {
           byConnection.remove(connection.id());
           reply.receive(answer);
         });
-    if (stopping) {
-      wait.command().interrupt(STOPPING);
+    if (stopping || connection.isSentAway()) {
+      wait.command().interrupt(farewell(connection, stopping ? STOPPING : SENT_AWAY));
     }
+  }
+
+  /** A client that was told to move expects no error, so its wait ends as at a timeout. */
+  private static Reply farewell(Connection connection, Reply error) {
+    return connection.isMoving() ? Reply.NIL_ARRAY : error;
   }
 
   /** A primary has woken a waiter of this node; any thread. */
@@ -228,14 +233,17 @@ public final class BlockedClients implements ConnectionExtension {
   @Override
   public void onDrain() {
     stopping = true;
-    byConnection.values().forEach(wait -> wait.post(command -> command.interrupt(STOPPING)));
+    byConnection
+        .values()
+        .forEach(
+            wait -> wait.post(command -> command.interrupt(farewell(wait.connection(), STOPPING))));
   }
 
   @Override
-  public void onSentAway(Connection connection, boolean notified) {
+  public void onSentAway(Connection connection) {
     ClientWait wait = byConnection.get(connection.id());
     if (wait != null) {
-      wait.post(command -> command.interrupt(notified ? Reply.NIL_ARRAY : SENT_AWAY));
+      wait.post(command -> command.interrupt(farewell(connection, SENT_AWAY)));
     }
   }
 

@@ -69,6 +69,10 @@ final class ClientWait implements BlockedCommand.Driver {
     connection.loop().execute(() -> step.accept(command));
   }
 
+  Connection connection() {
+    return connection;
+  }
+
   /** CLIENT UNBLOCK: tells whether the wait ended with this reply. */
   void unblock(Reply reply, Consumer<Boolean> ended) {
     if (blocked) {

@@ -127,6 +127,12 @@ public interface Connection {
   /** Writes the message that tells the client to move. The client closes the connection. */
   void pushMove(Reply message);
 
+  /** Whether it is being drained, so that no request may begin to wait. */
+  boolean isSentAway();
+
+  /** Whether its client was told to move. */
+  boolean isMoving();
+
   // From any thread.
 
   long id();

@@ -63,12 +63,8 @@ public interface ConnectionExtension {
   /** A blocked client has closed its side of the connection. */
   default void onAbandoned(Connection connection) {}
 
-  /**
-   * The client should use another node, so a wait that it is in must end.
-   *
-   * @param notified whether it was told so, and expects no error
-   */
-  default void onSentAway(Connection connection, boolean notified) {}
+  /** The connection is to be closed for another node's sake, so a wait that it is in must end. */
+  default void onSentAway(Connection connection) {}
 
   /** The node begins a planned stop. Called once for the node, in any thread. */
   default void onDrain() {}

@@ -36,7 +36,7 @@ enum EndpointType {
         literal == null && local instanceof InetSocketAddress socket
             ? socket.getAddress()
             : literal;
-    boolean isPrivate = known != null && known.isSiteLocalAddress();
+    boolean isPrivate = known != null && isPrivate(known.getAddress());
     return switch (this) {
       case NONE -> true;
       case INTERNAL_IP -> !host.contains(":");
@@ -44,5 +44,17 @@ enum EndpointType {
       case EXTERNAL_IP -> !host.contains(":") && !isPrivate;
       case EXTERNAL_FQDN -> literal == null && !isPrivate;
     };
+  }
+
+  /** The ranges of RFC 1918, RFC 6598 and RFC 4193. */
+  private static boolean isPrivate(byte[] address) {
+    int first = address[0] & 0xff;
+    int second = address[1] & 0xff;
+    return address.length > 4
+        ? first >> 1 == 0x7e
+        : first == 10
+            || (first == 172 && second >> 4 == 1)
+            || (first == 192 && second == 168)
+            || (first == 100 && second >> 6 == 1);
   }
 }

@@ -19,6 +19,8 @@ class EndpointTypeTest {
     "external-ip, 203.0.113.2, 10.0.0.1, true",
     "external-ip, 10.0.0.2, 10.0.0.1, false",
     "external-ip, container2, 172.18.0.2, false",
+    "external-ip, 100.64.3.2, 100.64.3.1, false",
+    "external-fqdn, node2, fd00::1, false",
     "external-fqdn, node2, 203.0.113.1, true",
     "none, fd00::2, fd00::1, true"
   })
