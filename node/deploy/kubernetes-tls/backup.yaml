@@ -51,7 +51,7 @@ spec:
                   BACKUP_NAME=starling-`date -u +%Y%m%dT%H%M%SZ`.lz4
                   export BACKUP_NAME
                   backup() {
-                    starling backup "$1" --host "$BACKUP_HOST" --password-file /etc/starling/password --tls-ca /etc/starling-tls/ca.crt
+                    starling backup "$@" --host "$BACKUP_HOST" --password-file /etc/starling/password --tls-ca /etc/starling-tls/ca.crt
                   }
                   cd "$BACKUP_DIRECTORY"
                   backup "$BACKUP_NAME"

@@ -51,7 +51,7 @@ spec:
                   BACKUP_NAME=starling-`date -u +%Y%m%dT%H%M%SZ`.lz4
                   export BACKUP_NAME
                   backup() {
-                    starling backup "$1" --host "$BACKUP_HOST" --password-file /etc/starling/password
+                    starling backup "$@" --host "$BACKUP_HOST" --password-file /etc/starling/password
                   }
                   cd "$BACKUP_DIRECTORY"
                   backup "$BACKUP_NAME"

@@ -20,10 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The rules of docs/operate/containers.md#kubernetes that running the pods as processes cannot
- * check.
- */
+/** The rules of docs/operate/kubernetes.md that running the pods as processes cannot check. */
 final class ManifestTest {
   private final String text;
   private final Manifest manifest;

@@ -39,6 +39,8 @@ public final class ClientBalancer {
    */
   private static final double UNEVEN = 1.25;
 
+  private static final double NEARLY = 0.95;
+
   private final NodeId self;
   private final Policy policy;
   private @Nullable Long overSinceNanos;
@@ -122,7 +124,7 @@ public final class ClientBalancer {
             Past.NONE);
     for (Move<NodeId> move :
         new ShedRule<NodeId>(policy, NodeId::low)
-            .relieve(view, node -> bearable(find(nodes, node), price), /* copies= */ false)
+            .relieve(view, node -> bearable(find(nodes, node), own, price), /* copies= */ false)
             .moves()) {
       targets.put(move.segment(), move.to());
     }
@@ -143,11 +145,16 @@ public final class ClientBalancer {
     movedAtNanos = nowNanos;
   }
 
-  /** Its clients' load, plus the room that all its work leaves below the threshold. */
-  private double bearable(@Nullable ClientLoad node, double price) {
-    return node == null || node.cores() <= 0
-        ? 0
-        : price * node.requestsPerSecond() / node.cores() + policy.nodeThreshold() - node.busy();
+  /**
+   * Its clients' load, plus its room. A node below the threshold may be filled to nearly the load
+   * of this one: it has taken roles from here, which return when clients go.
+   */
+  private double bearable(@Nullable ClientLoad node, ClientLoad own, double price) {
+    if (node == null || node.cores() <= 0 || node.busy() >= policy.nodeThreshold()) {
+      return 0;
+    }
+    double limit = Math.max(policy.nodeThreshold(), NEARLY * own.busy());
+    return price * node.requestsPerSecond() / node.cores() + limit - node.busy();
   }
 
   private static NodeView<NodeId> view(ClientLoad node, double price) {

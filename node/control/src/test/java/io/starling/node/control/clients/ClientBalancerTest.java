@@ -131,7 +131,7 @@ class ClientBalancerTest {
   @Test
   void clientsStayIfNoNodeHasRoom() {
     Cluster cluster = ofSix(11_000);
-    cluster.otherWork = 0.5;
+    cluster.otherWork = 0.55;
     cluster.run(600);
     assertEquals(List.of(), cluster.movedAtSeconds);
   }
@@ -162,5 +162,13 @@ class ClientBalancerTest {
         cluster.movedAtSeconds.stream().allMatch(second -> second < 300),
         cluster.movedAtSeconds::toString);
     assertTrue(Arrays.stream(cluster.moves).allMatch(times -> times <= 2));
+  }
+
+  @Test
+  void aFullNodeIsRelievedByNodesJustBelowTheThreshold() {
+    Cluster cluster = ofSix(14_000);
+    cluster.otherWork = 0.44;
+    cluster.run(600);
+    assertEquals(List.of(4, 1, 1), cluster.counts());
   }
 }

@@ -163,8 +163,16 @@ public final class SentinelCommands implements ConnectionExtension {
     return hasPort ? node.ports().sentinel() : node.ports().plain();
   }
 
+  /**
+   * Some clients do not fall back to the master, so a node that serves alone is its own replica.
+   */
   private List<ClusterNode> replicasOf(ClusterNode master) {
-    return directory.eligible().stream().filter(node -> hasPort && !node.equals(master)).toList();
+    if (!hasPort) {
+      return List.of();
+    }
+    List<ClusterNode> others =
+        directory.eligible().stream().filter(node -> !node.equals(master)).toList();
+    return others.isEmpty() && master.ports().replica() != 0 ? List.of(master) : others;
   }
 
   private Reply replicas(ClusterNode master) {
