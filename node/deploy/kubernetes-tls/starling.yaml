@@ -153,7 +153,7 @@ spec:
             - name: STARLING_ADMIN_HOSTS
               value: starling-admin,starling-admin.$(POD_NAMESPACE).svc,starling-peers,starling-peers.$(POD_NAMESPACE).svc,$(POD_NAME).starling-peers,$(POD_NAME).starling-peers.$(POD_NAMESPACE).svc
             - name: STARLING_MAINT_NOTIFICATIONS
-              value: "not-node-redis"
+              value: "returning"
             - name: STARLING_MAXMEMORY
               value: "1gb"
             - name: STARLING_REPLICA_PORT

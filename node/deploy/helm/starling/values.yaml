@@ -26,8 +26,8 @@ stopTimeoutSeconds: 300
 
 # Further settings of the nodes by name, such as `maxmemory-policy: allkeys-lru`.
 settings:
-  # node-redis never returns from a pod's address to the Service's.
-  maint-notifications: not-node-redis
+  # node-redis and ioredis would never return from a pod's address to the Service's.
+  maint-notifications: returning
 
 zones:
   # Whether pods must spread evenly over zones, and use separate machines. Set both in production.

@@ -29,8 +29,8 @@ final class ConnectionDrain {
   /** Longer than all but the rarest callers pause; short beside the time a restart takes. */
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  /** The time that a stop leaves a client that was told to move. */
-  static final Duration MOVE_TIMEOUT = Duration.ofSeconds(2);
+  /** The time that a stop first leaves a client that was told to move. */
+  static final Duration MOVE_TIMEOUT = Duration.ofMillis(1_500);
 
   /** While the node runs on, a transaction may outlast so many timeouts. */
   private static final int TIMEOUTS_MAX = 10;
@@ -39,7 +39,7 @@ final class ConnectionDrain {
   private final ClientPort port;
   private boolean wanted;
   private boolean requested;
-  private boolean moving;
+  private volatile boolean moving;
 
   ConnectionDrain(ClientConnection connection, ClientPort port) {
     this.connection = connection;
@@ -51,7 +51,7 @@ final class ConnectionDrain {
     connection.schedule(
         () -> {
           if (moving) {
-            connection.schedule(() -> closeAfter(0), MOVE_TIMEOUT);
+            connection.schedule(() -> begin(0), MOVE_TIMEOUT);
           } else {
             begin(0);
           }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +96,8 @@ final class ClientShedding {
 
   private void decide(List<ClientLoad> nodes, Map<NodeId, ClusterNode> eligible, long nowNanos) {
     List<ClientGroup> groups = ClientGroup.of(directory.ofAnyKeyPorts());
-    List<Movable> movables = movables(groups);
+    Predicate<ClientGroup> follows = ClientGroup.followersAmong(groups);
+    List<Movable> movables = movables(groups, follows);
     long nowMillis = parts.clock().millis();
     SortedMap<Integer, NodeId> targets =
         balancer.decide(
@@ -113,7 +115,9 @@ final class ClientShedding {
           if (group == null) {
             pins.add(new NamePins.Pin(movable.name(), to, nowMillis));
           } else {
-            orders.add(new ClientMover.Order(group, eligible.get(to), closes()));
+            orders.add(
+                new ClientMover.Order(
+                    group, follows.test(group) ? eligible.get(to) : null, closes()));
           }
         });
     if (!targets.isEmpty()) {
@@ -122,7 +126,7 @@ final class ClientShedding {
           orders.size(),
           pins.stream().map(NamePins.Pin::name).toList());
       var unused = mover.send(orders, Duration.ZERO, SPREAD);
-      pin(pins, groups);
+      pin(pins, groups.stream().filter(follows.negate()).toList());
     }
   }
 
@@ -133,7 +137,7 @@ final class ClientShedding {
     }
     List<ClientMover.Order> closings =
         groups.stream()
-            .filter(group -> closes() && !group.isNotified())
+            .filter(group -> closes())
             .map(group -> new ClientMover.Order(group, null, /* mayClose= */ true))
             .toList();
     var unused =
@@ -150,7 +154,7 @@ final class ClientShedding {
   }
 
   /** The names share equally in the requests of the connections that cannot be told to move. */
-  private List<Movable> movables(List<ClientGroup> groups) {
+  private List<Movable> movables(List<ClientGroup> groups, Predicate<ClientGroup> follows) {
     long[] requests =
         groups.stream()
             .mapToLong(
@@ -167,7 +171,7 @@ final class ClientShedding {
     List<Movable> movables = new ArrayList<>();
     double ofNames = 0;
     for (int i = 0; i < requests.length; i++) {
-      if (groups.get(i).isNotified() || (closes() && names.isEmpty())) {
+      if (follows.test(groups.get(i)) || (closes() && names.isEmpty())) {
         movables.add(
             new Movable(
                 groups.get(i), "", new ClientBalancer.Client(requests[i] / all, PastMoves.NONE)));

@@ -12,12 +12,16 @@ public record ClientMoveSettings(Notifies notifies, boolean closesForLoad) {
   public enum Notifies {
     YES,
     NO,
-    /** That library keeps the new address for good, and so stops using a load balancer. */
-    NOT_NODE_REDIS;
+    /**
+     * Only libraries that return to their configured address, and so keep using a load balancer.
+     */
+    RETURNING;
 
     /** Whether a client with this CLIENT SETINFO LIB-NAME gets addresses. */
     public boolean includes(String library) {
-      return this == YES || (this == NOT_NODE_REDIS && !library.startsWith("node-redis"));
+      return this == YES
+          || (this == RETURNING
+              && (library.startsWith("Lettuce") || library.startsWith("redis-py")));
     }
   }
 }

@@ -348,7 +348,7 @@ public enum Setting {
       Group.CLIENTS,
       "WHOM",
       "",
-      "Whether MOVING sends clients to a node's address: yes, no or not-node-redis. Default: yes; no with agent-port."),
+      "Whether MOVING sends clients to a node's address: yes, no or returning. Default: yes; no with agent-port."),
   CLOSE_FOR_LOAD(
       Group.CLIENTS,
       "yes|no",

@@ -130,7 +130,7 @@ public interface Connection {
   /** Whether it is being drained, so that no request may begin to wait. */
   boolean isSentAway();
 
-  /** Whether its client was told to move. */
+  /** Whether its client was told to move. Any thread. */
   boolean isMoving();
 
   // From any thread.

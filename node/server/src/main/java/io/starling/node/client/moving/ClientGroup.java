@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Connections that move together. That is a single one, except with redis-py, which moves its whole
@@ -34,6 +37,23 @@ public record ClientGroup(String key, List<Connection> connections) {
   /** Whether it can be told where to go. */
   public boolean isNotified() {
     return MaintenanceNotices.areWanted(connections.getFirst());
+  }
+
+  /**
+   * Those that can be expected to follow MOVING: not of a library that was told to move, and is
+   * still here. That is ioredis with Sentinel, which follows its name instead.
+   */
+  public static Predicate<ClientGroup> followersAmong(List<ClientGroup> groups) {
+    Set<String> staying =
+        groups.stream()
+            .filter(group -> group.connections.stream().allMatch(Connection::isMoving))
+            .map(ClientGroup::library)
+            .collect(Collectors.toSet());
+    return group -> group.isNotified() && !staying.contains(group.library());
+  }
+
+  private String library() {
+    return connections.getFirst().session().libraryName();
   }
 
   /** The requests that it has sent; perhaps without the latest. */

@@ -54,7 +54,18 @@ public final class ClientMover {
     ClusterNode to = order.to();
     if (to != null && MaintenanceNotices.send(connection, sequence, to)) {
       notified.increment();
+      if (order.mayClose()) {
+        // Some clients ask for the message and then wait for the close, as ioredis does with
+        // Sentinel.
+        connection.schedule(() -> close(connection), MaintenanceNotices.VALIDITY);
+      }
     } else if (order.mayClose()) {
+      close(connection);
+    }
+  }
+
+  private void close(Connection connection) {
+    if (!connection.isEnding()) {
       closed.increment();
       connection.drain();
     }

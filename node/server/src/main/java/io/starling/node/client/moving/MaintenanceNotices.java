@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** CLIENT MAINT_NOTIFICATIONS, and the MOVING message that it asks for. */
 public final class MaintenanceNotices implements ConnectionExtension {
@@ -25,9 +26,11 @@ public final class MaintenanceNotices implements ConnectionExtension {
   /** A client that wants no address reconnects after half of this. */
   private static final Duration VALIDITY_WITHOUT_ADDRESS = Duration.ofSeconds(2);
 
-  private static final AttributeKey<EndpointType> WANTED =
-      AttributeKey.valueOf("moving-endpoint-type");
+  private static final AttributeKey<Wish> WANTED = AttributeKey.valueOf("moving-endpoint-type");
   private static final int SWITCH = 2;
+
+  /** The library is looked at only when needed: redis-py names itself after it has asked. */
+  private record Wish(EndpointType type, Notifies notifies) {}
 
   private final ClusterView cluster;
   private final Notifies notifies;
@@ -61,9 +64,9 @@ public final class MaintenanceNotices implements ConnectionExtension {
     if (connection.session().version() != RespVersion.RESP3) {
       return Arguments.error("maintenance notifications need RESP3; send HELLO 3 first");
     }
-    if (type != EndpointType.NONE && !notifies.includes(connection.session().libraryName())) {
+    if (type != EndpointType.NONE && notifies == Notifies.NO) {
       return Arguments.error(
-          "the setting maint-notifications allows this client only moving-endpoint-type none");
+          "maint-notifications is off, so only moving-endpoint-type none is supported");
     }
     if (cluster
         .ownNode()
@@ -71,7 +74,7 @@ public final class MaintenanceNotices implements ConnectionExtension {
         .isEmpty()) {
       return Arguments.error("the nodes advertise no address of this moving-endpoint-type");
     }
-    connection.attribute(WANTED).set(type);
+    connection.attribute(WANTED).set(new Wish(type, notifies));
     return Reply.OK;
   }
 
@@ -86,7 +89,16 @@ public final class MaintenanceNotices implements ConnectionExtension {
 
   /** Whether a client can be told to move. Cluster clients and Sentinels are not. Any thread. */
   static boolean areWanted(Connection connection) {
-    return connection.mode() == PortMode.PLAIN && connection.attribute(WANTED).get() != null;
+    return typeFor(connection) != null;
+  }
+
+  private static @Nullable EndpointType typeFor(Connection connection) {
+    Wish wish = connection.mode() == PortMode.PLAIN ? connection.attribute(WANTED).get() : null;
+    return wish != null
+            && (wish.type() == EndpointType.NONE
+                || wish.notifies().includes(connection.session().libraryName()))
+        ? wish.type()
+        : null;
   }
 
   /**
@@ -96,9 +108,8 @@ public final class MaintenanceNotices implements ConnectionExtension {
    * @return false if it cannot be told
    */
   static boolean send(Connection connection, long sequence, ClusterNode to) {
-    EndpointType type = connection.attribute(WANTED).get();
-    if (!areWanted(connection)
-        || type == null
+    EndpointType type = typeFor(connection);
+    if (type == null
         || connection.session().version() != RespVersion.RESP3
         || !type.suits(to.host(), connection.localAddress())) {
       return false;
