@@ -81,6 +81,7 @@
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-enforcer-plugin.version>3.6.2</maven-enforcer-plugin.version>
     <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
+    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
@@ -114,6 +115,8 @@
     -->
     <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</starling.test.tuning>
+    <!-- The exec plugin looks for a bare name in the toolchain, which Maven uses on a JDK before 21. -->
+    <build.java>java</build.java>
     <starling.test.forks>2</starling.test.forks>
     <starling.it.forks>2</starling.it.forks>
     <!-- The profile long-tests adds the tests with this tag, and enlarges the samples that read this property. -->
@@ -771,6 +774,9 @@
       <activation>
         <jdk>[21,)</jdk>
       </activation>
+      <properties>
+        <build.java>${java.home}/bin/java</build.java>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -18,8 +18,6 @@
     <fabric8.version>7.5.2</fabric8.version>
     <!-- Many of these tests mostly wait for nodes. -->
     <starling.it.forks>3</starling.it.forks>
-    <!-- The exec plugin looks for a bare name in the toolchain, which Maven uses on a JDK before 21. -->
-    <archive.java>java</archive.java>
   </properties>
 
   <dependencies>
@@ -103,15 +101,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>maven-on-21</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <archive.java>${java.home}/bin/java</archive.java>
-      </properties>
-    </profile>
     <profile>
       <!-- Builds target/starling-VERSION.tar.gz. As a profile, so that the launcher's build downloads none of these plugins. -->
       <id>archive</id>
@@ -211,7 +200,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.4</version>
+            <version>${exec-maven-plugin.version}</version>
             <executions>
               <execution>
                 <id>generate-completion</id>
@@ -220,7 +209,7 @@
                 </goals>
                 <phase>package</phase>
                 <configuration>
-                  <executable>${archive.java}</executable>
+                  <executable>${build.java}</executable>
                   <arguments>
                     <argument>-jar</argument>
                     <argument>target/starling.jar</argument>

@@ -44,6 +44,26 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>${exec-maven-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>generate-map-state</id>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <phase>compile</phase>
+            <configuration>
+              <executable>${build.java}</executable>
+              <commandlineArgs>${starling.test.jvm} -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR -cp %classpath
+                src/build/GenerateMapState.java
+                "${project.build.directory}/generated-sources/chronicle" "${project.build.outputDirectory}"</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
