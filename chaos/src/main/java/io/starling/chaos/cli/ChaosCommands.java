@@ -27,32 +27,29 @@ import java.util.List;
 public final class ChaosCommands implements CommandContribution {
   @Override
   public List<Object> commands(Group group) {
-    return switch (group) {
-      case RUN, OPERATE -> List.of();
-      case FORECAST ->
-          List.of(
-              new BacktestAnomaliesCommand(),
-              new SimulateBalanceCommand(),
-              new SimulatePolicyCommand(),
-              new ComparePoliciesCommand(),
-              new TimeLapseCommand());
-      case TEST ->
-          List.of(
-              new BenchForecastCommand(),
-              new CompareCommand(),
-              new GrowCommand(),
-              new SurviveScalingCommand(),
-              new OverloadCommand(),
-              new FillCommand(),
-              new ChaosCommand(),
-              new SoakCommand(),
-              new SurviveCommand(),
-              new SurviveMovesCommand(),
-              new SurviveAppsCommand(),
-              new SurviveDeclineCommand(),
-              new RollingRestartCommand(),
-              new SimulateFaultsCommand(),
-              new JudgeSpeedCommand());
-    };
+    if (group != Group.DEVELOP) {
+      return List.of();
+    }
+    return List.of(
+        new ChaosCommand(),
+        new SimulateFaultsCommand(),
+        new CompareCommand(),
+        new SoakCommand(),
+        new RollingRestartCommand(),
+        new SurviveCommand(),
+        new SurviveMovesCommand(),
+        new SurviveAppsCommand(),
+        new SurviveDeclineCommand(),
+        new SurviveScalingCommand(),
+        new GrowCommand(),
+        new OverloadCommand(),
+        new FillCommand(),
+        new SimulateBalanceCommand(),
+        new SimulatePolicyCommand(),
+        new ComparePoliciesCommand(),
+        new TimeLapseCommand(),
+        new BacktestAnomaliesCommand(),
+        new BenchForecastCommand(),
+        new JudgeSpeedCommand());
   }
 }

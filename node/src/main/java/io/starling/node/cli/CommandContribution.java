@@ -8,12 +8,20 @@ import java.util.List;
  * so the server does not depend on the modules above it.
  */
 public interface CommandContribution {
-  /** The sections of {@code starling --help}, in order. */
+  /**
+   * The sections of {@code starling --help}, in order. The last is shown only by {@code
+   * --help-all}.
+   */
   enum Group {
     RUN("Run"),
-    OPERATE("Operate"),
+    INSPECT("Inspect"),
+    DATA("Back up and import"),
+    NODES("Change nodes"),
+    BALANCE("Balance"),
     FORECAST("Forecast"),
-    TEST("Test");
+    RECOVER("Recover"),
+    TOOLS("Tools"),
+    DEVELOP("Develop Starling");
 
     final String heading;
 

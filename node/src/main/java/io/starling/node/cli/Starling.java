@@ -9,12 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -35,6 +37,11 @@ public final class Starling implements Runnable {
   private static final String LEAK_DETECTION = "io.netty.leakDetection.level";
 
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--help-all",
+      description = "Also list the commands that test and measure Starling itself.")
+  private boolean helpAll;
 
   private Starling() {}
 
@@ -74,7 +81,8 @@ public final class Starling implements Runnable {
   }
 
   private static CommandLine commandLine(Predicate<String> wanted) {
-    CommandLine commandLine = new CommandLine(new Starling());
+    Starling program = new Starling();
+    CommandLine commandLine = new CommandLine(program);
     List<CommandContribution> contributions = contributions();
     Map<String, Group> groups = new HashMap<>();
     for (Group group : Group.values()) {
@@ -92,7 +100,9 @@ public final class Starling implements Runnable {
     }
     commandLine
         .getHelpSectionMap()
-        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, groups));
+        .put(
+            UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+            help -> commandList(help, groups, program.helpAll));
     PlainFailures failures = new PlainFailures();
     return commandLine
         .setHelpFactory(AliasHelp::new)
@@ -111,11 +121,18 @@ public final class Starling implements Runnable {
   }
 
   /** Lists the visible commands by group, without their aliases. */
-  private static String commandList(Help help, Map<String, Group> groups) {
-    int nameWidth = groups.keySet().stream().mapToInt(String::length).max().orElse(0) + 4;
+  private static String commandList(Help help, Map<String, Group> groups, boolean all) {
+    Predicate<Group> shown = group -> all || group != Group.DEVELOP;
+    int nameWidth =
+        groups.keySet().stream()
+                .filter(name -> shown.test(groups.get(name)))
+                .mapToInt(String::length)
+                .max()
+                .orElse(0)
+            + 4;
     int summaryWidth = help.commandSpec().usageMessage().width() - nameWidth;
     StringBuilder text = new StringBuilder();
-    for (Group group : Group.values()) {
+    for (Group group : Stream.of(Group.values()).filter(shown).toList()) {
       Help.TextTable table =
           Help.TextTable.forColumns(
               help.colorScheme(),
@@ -138,6 +155,9 @@ public final class Starling implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "A command is missing.");
+    if (!helpAll) {
+      throw new ParameterException(spec.commandLine(), "A command is missing.");
+    }
+    spec.commandLine().usage(spec.commandLine().getOut());
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
@@ -42,14 +43,15 @@ class StarlingTest {
   void helpGroupsTheCommandsWithDevAndNodeFirst() {
     commandLine.execute("--help");
     String layout =
-        "(?s).*\nRun:\n  dev [^\n]+\n  node .*\nOperate:\n  status .*"
-            + "\nForecast:\n  forecast .*\nTest:\n  bench .*";
+        "(?s).*\nRun:\n  dev [^\n]+\n  node .*\nInspect:\n  status .*"
+            + "\nBack up and import:\n  backup .*\nTools:\n  bench .*";
     assertTrue(out.toString().matches(layout), out.toString());
+    assertFalse(out.toString().contains("backtest-failures"), out.toString());
   }
 
   @Test
-  void helpListsExactlyTheVisibleCommands() {
-    commandLine.execute("--help");
+  void helpAllListsExactlyTheVisibleCommands() {
+    assertEquals(0, commandLine.execute("--help-all"));
     for (CommandLine command : commandLine.getSubcommands().values()) {
       String name = command.getCommandName();
       assertEquals(

@@ -38,46 +38,46 @@ public final class OperatorCommands implements CommandContribution {
   public List<Object> commands(Group group) {
     return switch (group) {
       case RUN ->
-          List.of(
-              new DevCommand(),
-              new NodeCommand(NodeProcessLauncher::start),
-              new DemoCommand(),
-              new CompletionCommand(),
-              new RehearseCommand(NodeProcessLauncher::start));
-      case OPERATE ->
+          List.of(new DevCommand(), new NodeCommand(NodeProcessLauncher::start), new DemoCommand());
+      case INSPECT ->
           List.of(
               new StatusCommand(),
               new HotKeysCommand(),
+              new VerifyCommand(),
               new DimensionsCommand(),
-              new ChainsCommand(),
-              new PlanCommand(),
-              new ExplainCommand(),
+              new ChainsCommand());
+      case DATA -> List.of(new BackupCommand(), new RestoreCommand(), new ImportCommand());
+      case NODES ->
+          List.of(
+              new DrainCommand(),
+              new UpgradeCommand(),
+              new ForgetCommand(),
+              new AutoscaleCommand());
+      case BALANCE ->
+          List.of(
               new BroadcastCommand.Decisions(),
+              new ExplainCommand(),
+              new PlanCommand(),
               new MoveCommand(),
-              new LayoutCommand(),
               new BroadcastCommand.PauseMoves(),
               new BroadcastCommand.ResumeMoves(),
-              new DrainCommand(),
-              new ForgetCommand(),
-              new ImportCommand(),
-              new UpgradeCommand(),
-              new AutoscaleCommand(),
-              new VerifyCommand(),
-              new BackupCommand(),
-              new RestoreCommand(),
-              new NginxUpstreamCommand(),
-              new AcceptLossCommand(),
-              new RecoverCommand(),
-              new ForkCommand());
+              new LayoutCommand());
       case FORECAST ->
           List.of(
+              new EventCommand(),
               new ForecastCommand(),
               new HistoryCommand(),
-              new EventCommand(),
               new DetectCommand(),
-              new BacktestCommand(),
-              new BacktestFailuresCommand());
-      case TEST -> List.of(new BenchCommand(), new BenchSyncCommand());
+              new BacktestCommand());
+      case RECOVER -> List.of(new RecoverCommand(), new AcceptLossCommand(), new ForkCommand());
+      case TOOLS ->
+          List.of(
+              new BenchCommand(),
+              new BenchSyncCommand(),
+              new NginxUpstreamCommand(),
+              new CompletionCommand());
+      case DEVELOP ->
+          List.of(new BacktestFailuresCommand(), new RehearseCommand(NodeProcessLauncher::start));
     };
   }
 }
