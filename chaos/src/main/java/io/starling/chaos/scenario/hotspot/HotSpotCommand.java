@@ -5,6 +5,7 @@ import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.traffic.OpenLoop;
 import io.starling.chaos.harness.traffic.PipelinedClient;
 import io.starling.chaos.harness.traffic.VersionedKeys;
+import io.starling.node.chart.SvgChart;
 import io.starling.node.cli.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +80,12 @@ public final class HotSpotCommand extends ScenarioCommand {
       description = "Write the requests and latency of each second to this file.")
   private @Nullable Path csv;
 
+  @Option(
+      names = "--chart",
+      paramLabel = "FILE",
+      description = "Draw the p99 of each second into this SVG file.")
+  private @Nullable Path chart;
+
   @Option(names = "--keep", description = "Keep data and logs even if the run passes.")
   private boolean keep;
 
@@ -94,15 +101,19 @@ public final class HotSpotCommand extends ScenarioCommand {
         segmentMegabytes >= 1 && segmentMegabytes <= 500, "--segment-size must be from 1 to 500");
     require(!phases.isEmpty(), "--phase needs at least one name");
     QuotaCluster.requireQuotas();
-    if (csv != null) {
-      // A path that cannot be written must not cost a whole run.
-      Files.writeString(csv, "");
-    }
+    // A path that cannot be written must not cost a whole run.
+    write(csv, "");
+    write(chart, "");
     HotSpotReport result = inTemporaryDirectory("starling-hot-spot", keep, this::runAll);
-    if (csv != null) {
-      Files.writeString(csv, result.csv());
-    }
+    write(csv, result.csv());
+    write(chart, SvgChart.of(HotSpotPicture.of(result)));
     return print(result);
+  }
+
+  private static void write(@Nullable Path file, String text) throws IOException {
+    if (file != null) {
+      Files.writeString(file, text);
+    }
   }
 
   private HotSpotReport runAll(Path directory) throws IOException, InterruptedException {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.harness.traffic.SecondReport;
+import io.starling.node.chart.Picture;
+import io.starling.node.chart.SvgChart;
 import io.starling.node.json.Json;
 import java.util.Collections;
 import java.util.List;
@@ -67,5 +69,14 @@ class HotSpotReportTest {
     assertEquals(
         Collections.nCopies(30, "some,-1,90,10,1.5,250.5"), report.csv().lines().skip(1).toList());
     assertTrue(Json.write(report).contains("\"p99Millis\":250.5"));
+  }
+
+  @Test
+  void theChartHasALineForEachPhaseAndSaysWhenTheRunIsInvalid() {
+    Picture picture = HotSpotPicture.of(report(OFF, OFF, RELIEVED, 0));
+    List<Picture.Line> lines = picture.panels().getFirst().lines();
+    assertEquals(List.of("moves off", "some"), lines.stream().map(Picture.Line::name).toList());
+    assertEquals(new Picture.Point(4, 250.5), lines.getFirst().points().getFirst());
+    assertTrue(SvgChart.of(picture).contains("invalid run"));
   }
 }
