@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
       "%nSimulates each policy on each trace, with fast and slow copies, and prints Markdown"
           + " tables. Every finished run is saved: repeat the command to resume. Results of other"
           + " parameters, data or builds are not reused.",
-      "%nThe traces are not included; docs/results/policy-comparison.md lists the files."
+      "%nThe traces are not included; docs/develop/measuring.md lists the files."
     },
     footer = {
       "%nExamples:",

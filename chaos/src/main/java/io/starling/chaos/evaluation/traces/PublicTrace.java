@@ -61,7 +61,7 @@ public enum PublicTrace {
       }
     }
     throw new CommandFailedException(
-        "trace %s is missing: no file %s; see docs/results/policy-comparison.md for its source and format"
+        "trace %s is missing: no file %s; see docs/develop/measuring.md for its source and format"
             .formatted(this, gzipped));
   }
 
