@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -48,7 +47,7 @@ public final class AdminServer implements AutoCloseable {
   /** Listens and serves all routes at once; see {@link #listen} and {@link #serve}. */
   public static AdminServer start(
       InetSocketAddress address, String ownName, @Nullable String secret, AdminPorts ports) {
-    List<String> secrets = Stream.ofNullable(secret).toList();
+    List<String> secrets = secret == null ? List.of() : List.of(secret);
     AdminServer server = listen(address, List.of(ownName), () -> secrets, AdminAuth.REMOTE, null);
     server.serve(ports);
     return server;

@@ -55,7 +55,7 @@ public final class ClientConnection implements ReplyStream.Listener {
   private final FailedWrites losses;
   private final PipelineEnd pipelineEnd;
   private final ConnectionClock clock;
-  private final ConnectionDrain draining;
+  private final ConnectionDeparture departure;
   private final LoopMetrics metrics;
 
   private final Runnable sendAsScheduled = this::sendAsScheduled;
@@ -81,7 +81,7 @@ public final class ClientConnection implements ReplyStream.Listener {
     long now = port.nanoTime().getAsLong();
     this.port = port;
     this.socket = socket;
-    this.draining = new ConnectionDrain(this, port);
+    this.departure = new ConnectionDeparture(this, port);
     this.tasks = loop.tasks;
     this.id = port.directory().nextId();
     this.metrics = loop.metrics;
@@ -208,7 +208,7 @@ public final class ClientConnection implements ReplyStream.Listener {
       awaitsTurn = true;
       intake.turns().await(this::takeTurn);
     } else {
-      draining.onRequest();
+      departure.onRequest();
     }
     return taken;
   }
@@ -261,7 +261,7 @@ public final class ClientConnection implements ReplyStream.Listener {
   public void onWritten(Reply reply) {
     if (reply instanceof Reply.Failure failure) {
       errors.onFailure(failure);
-      draining.onFailure(failure.code());
+      departure.onFailure(failure.code());
     } else {
       errors.onSuccesses(1);
     }
@@ -357,7 +357,7 @@ public final class ClientConnection implements ReplyStream.Listener {
     boolean nothingToDecode = inputEnded && mayTakeRequest() && (tookAll || input.size() == 0);
     if (answeredAll
         && !closing
-        && (ending || nothingToDecode || (nothingBegun && draining.isDue()))) {
+        && (ending || nothingToDecode || (nothingBegun && departure.isDue()))) {
       end();
       closing = true;
       socket.closeAfterOutput(inputEnded);
@@ -470,8 +470,8 @@ public final class ClientConnection implements ReplyStream.Listener {
     tasks.execute(() -> abort(reason));
   }
 
-  ConnectionDrain draining() {
-    return draining;
+  ConnectionDeparture departure() {
+    return departure;
   }
 
   /** Closes the connection if it has been silent, or slow, for too long. */

@@ -61,7 +61,7 @@ public final class ClientDirectory {
   void add(ClientConnection connection) {
     connections.put(connection.id(), connection);
     if (draining) {
-      connection.draining().beforeStop(Duration.ZERO);
+      connection.departure().beforeStop(Duration.ZERO);
     }
   }
 
@@ -77,7 +77,7 @@ public final class ClientDirectory {
     long intervalNanos =
         Math.min(DRAIN_INTERVAL.toNanos(), DRAIN_SPREAD_MAX.toNanos() / Math.max(1, open.size()));
     for (int i = 0; i < open.size(); i++) {
-      open.get(i).draining().beforeStop(Duration.ofNanos(i * intervalNanos));
+      open.get(i).departure().beforeStop(Duration.ofNanos(i * intervalNanos));
     }
     completeIfDrained();
     return drained;

@@ -138,23 +138,23 @@ record ConnectionHandle(
 
   @Override
   public void drain() {
-    connection.draining().begin();
+    connection.departure().begin();
   }
 
   @Override
   public void pushMove(Reply message) {
     connection.push(message);
-    connection.draining().onMoving();
+    connection.departure().onMoving();
   }
 
   @Override
   public boolean isSentAway() {
-    return connection.draining().hasBegun();
+    return connection.departure().hasBegun();
   }
 
   @Override
   public boolean isMoving() {
-    return connection.draining().isMoving();
+    return connection.departure().isMoving();
   }
 
   @Override

@@ -165,7 +165,7 @@ final class ClientShedding {
         Math.max(
             1,
             Math.max(
-                Arrays.stream(requests).sum(),
+                (double) Arrays.stream(requests).sum(),
                 controller.load().operationsPerSecond() * ClientBalancer.LASTING.toSeconds()));
     List<String> names = movableNames();
     List<Movable> movables = new ArrayList<>();
