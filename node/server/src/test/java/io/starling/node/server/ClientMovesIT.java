@@ -57,7 +57,7 @@ class ClientMovesIT {
       try (RealNode restarted = third.restart()) {
         restarted.awaitReady(3);
       }
-      first.close();
+      nodes.getFirst().close();
       checkThatConnectionsLeave(second);
     }
   }
