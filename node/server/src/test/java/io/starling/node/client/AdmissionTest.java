@@ -84,7 +84,9 @@ class AdmissionTest {
     int bound = port.bind(PortMode.PLAIN);
     try (RawClient killer = new RawClient(bound);
         RawClient victim = new RawClient(bound)) {
-      killer.exchange("CLIENT ID\r\n", ":1\r\n");
+      killer.exchange("PING\r\n", "+PONG\r\n");
+      victim.send("CLIENT ID\r\n");
+      long id = Long.parseLong(victim.readLine().substring(1));
       victim.exchange("CLIENT SETNAME victim\r\n", "+OK\r\n");
       victim.exchange("CLIENT SETINFO LIB-NAME jedis\r\n", "+OK\r\n");
       killer.send("CLIENT LIST\r\n");
@@ -92,10 +94,10 @@ class AdmissionTest {
       assertTrue(list.contains(" name=victim ") && list.contains(" lib-name=jedis "), list);
       killer.exchange("CLIENT KILL 1.1.1.1:1\r\n", "-ERR No such client\r\n");
       killer.exchange("CLIENT KILL ID x\r\n", "-ERR client-id should be greater than 0\r\n");
-      killer.exchange("CLIENT KILL ID 999\r\n", ":0\r\n");
+      killer.exchange("CLIENT KILL ID " + (id + 999) + "\r\n", ":0\r\n");
       killer.exchange("CLIENT KILL FOO x\r\n", "-ERR syntax error\r\n");
       killer.exchange("CLIENT KILL TYPE x\r\n", "-ERR Unknown client type 'x'\r\n");
-      killer.exchange("CLIENT KILL ID 2\r\n", ":1\r\n");
+      killer.exchange("CLIENT KILL ID " + id + "\r\n", ":1\r\n");
       assertEquals("", victim.readToEnd());
       killer.exchange("CLIENT KILL 127.0.0.1:" + killer.localPort() + "\r\n", "+OK\r\n");
       assertEquals("", killer.readToEnd());

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** Dialogues with redis-server 7.0.15, byte by byte. */
 class GreetingTest {
   private static final String HELLO_RESP2 =
-      "*14 $6 server $5 redis $7 version $5 7.4.0 $5 proto :2 $2 id :1 $4 mode $10 standalone"
+      ("*14 $6 server $5 redis $7 version $5 7.4.0 $5 proto :2 $2 id :" + TestPort.FIRST_CLIENT_ID)
+          .concat(" $4 mode $10 standalone")
           .concat(" $4 role $6 master $7 modules *0 ")
           .replace(" ", "\r\n");
   private static final String HELLO_RESP3 =

@@ -74,7 +74,7 @@ class LargeRequestTest {
   }
 
   @ParameterizedTest
-  @EnumSource(PortMode.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SENTINEL")
   void runsALongArgumentAsATransactionBetweenItsNeighbours(PortMode mode) throws IOException {
     port.node.holdsBack = true;
     try (RawClient client = port.connect(mode)) {

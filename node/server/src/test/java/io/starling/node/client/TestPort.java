@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class TestPort implements AutoCloseable {
   static final ClientLimits LIMITS = new ClientLimits(100, 64L << 20, 64L << 20, Duration.ZERO);
 
+  /** Follows from the seed of the port's random numbers. */
+  static final long FIRST_CLIENT_ID = new Random(7).nextLong(1L << 52) + 1;
+
   final FakeNode node = new FakeNode();
   final AtomicReference<ConnectionSettings> settings =
       new AtomicReference<>(ConnectionSettings.of(LIMITS, Credentials.OPEN, true, Levels.DEFAULT));

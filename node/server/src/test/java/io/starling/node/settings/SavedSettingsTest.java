@@ -140,7 +140,8 @@ class SavedSettingsTest {
             "data = /d",
             "durability = sync",
             "timeout = 30s",
-            "Not converted: save"),
+            "Not converted: save",
+            "Note: bind takes one address, so -::1 is lost; 0.0.0.0 listens on all."),
         message.lines().skip(1).map(String::strip).toList());
   }
 
