@@ -278,13 +278,14 @@ final class LoadDecisions {
 
   /** The nearest risk that calls for moves. */
   private @Nullable OverloadRisk trigger(ProjectedCluster cluster) {
-    if (Math.abs(cluster.reported.nowMillis - safeAtMillis) < BURST.toMillis()
-        || hasJustFallen(cluster)) {
+    boolean mayBeBurst = Math.abs(cluster.reported.nowMillis - safeAtMillis) < BURST.toMillis();
+    // An announced event is no burst, and would begin during the wait.
+    if ((mayBeBurst && !own.beginsEventWithin(BURST)) || hasJustFallen(cluster)) {
       return null;
     }
     List<OverloadRisk> risks =
         overloadRule(cluster).risks(cluster.ownCapacity(), cluster.ofNode(state.self));
-    for (int moment = 0; moment < risks.size(); moment++) {
+    for (int moment = mayBeBurst ? 1 : 0; moment < risks.size(); moment++) {
       OverloadRisk risk = risks.get(moment);
       if (risk.triggers(state.policy.confidence())
           && isSignificant(cluster, risk.resource(), moment)) {

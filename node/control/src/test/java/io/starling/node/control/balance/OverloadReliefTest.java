@@ -14,10 +14,13 @@ import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.migration.MoveView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Node 1 becomes overloaded after various histories. It must find relief, or say why not. */
 class OverloadReliefTest extends BalancerFixture {
@@ -334,5 +337,25 @@ class OverloadReliefTest extends BalancerFixture {
     decide(world);
     assertEquals(previewed, List.copyOf(pending(world, MoveKind.BALANCE).keySet()));
     assertFalse(pending(world, MoveKind.SPREAD).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, true", "3600, false"})
+  void afterABurstOnlyAnImminentEventShortensTheWait(int secondsAhead, boolean moves) {
+    balancer.pause(true, nowMillis);
+    List.of(1, 2, 3).forEach(node -> load(node, 0.55));
+    decide(world, 30);
+    load(1, 0.9);
+    decide(world, 8);
+    load(1, 0.55);
+    decide(world, 30);
+    balancer.pause(false, nowMillis);
+    decide(world, 2);
+    assertTrue(balancer.outlook().isBursty());
+
+    ledBy(1).forEach(segment -> world.coresAhead.put(segment, 0.79 * CORES / 16));
+    balancer.outlook().setUntilEvent(Duration.ofSeconds(secondsAhead));
+    decide(world, 10);
+    assertEquals(moves, !pending(world, MoveKind.BALANCE).isEmpty());
   }
 }
