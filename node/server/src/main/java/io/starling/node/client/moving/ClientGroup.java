@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -48,7 +49,7 @@ public record ClientGroup(String key, List<Connection> connections) {
         groups.stream()
             .filter(group -> group.connections.stream().allMatch(Connection::isMoving))
             .map(ClientGroup::library)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(TreeSet::new));
     return group -> group.isNotified() && !staying.contains(group.library());
   }
 

@@ -12,6 +12,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.settings.ClientMoveSettings.Notifies;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,8 @@ public final class MaintenanceNotices implements ConnectionExtension {
 
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
-    return Map.of("client|maint_notifications", ConnectionCommand.answering(this::configure));
+    return Collections.singletonMap(
+        "client|maint_notifications", ConnectionCommand.answering(this::configure));
   }
 
   @Override
