@@ -80,13 +80,20 @@ public final class Demo implements AutoCloseable {
 
     Marketplace market =
         new Marketplace(
-            cluster.primaries(), cluster.id(nodes.getFirst()), System.currentTimeMillis());
+            cluster.primaries(),
+            Map.of(
+                cluster.id(nodes.getFirst()),
+                Traffic.SALE,
+                cluster.id(nodes.get(1)),
+                Traffic.HOT_SPOT),
+            System.currentTimeMillis());
     Shoppers shoppers = startLoad(market);
     importHistory(market);
     OrderWriter orders = new OrderWriter(nodes.getFirst().plainAddress(), ledger);
     try (orders) {
       orders.start();
       narrator.say("Another client writes orders, and remembers which were acknowledged.");
+      HotSpotStep.run(cluster, narrator, market, shoppers);
       new PeakStep(cluster, narrator).run(nodes.getFirst().admin(), market, shoppers);
       crash(nodes.getLast());
     }
@@ -147,7 +154,7 @@ public final class Demo implements AutoCloseable {
   }
 
   private void crash(DemoNode node) throws IOException, InterruptedException {
-    narrator.heading("4. A crash");
+    narrator.heading("5. A crash");
     int led = cluster.segmentsLedBy(node);
     node.kill();
     narrator.say("Killed %s with kill -9. It led %d segments.".formatted(name(node), led));
@@ -158,7 +165,7 @@ public final class Demo implements AutoCloseable {
   }
 
   private void restart(DemoNode node) throws IOException, InterruptedException {
-    narrator.heading("5. The node returns");
+    narrator.heading("6. The node returns");
     node.restart();
     narrator.say("Restarting %s on its data.".formatted(name(node)));
     ClusterObserver.await(name(node) + " to catch up", TIMEOUT, cluster::isFullyReplicated);

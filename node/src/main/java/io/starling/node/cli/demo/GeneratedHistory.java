@@ -35,7 +35,7 @@ final class GeneratedHistory {
       int seconds = (at < minutesFrom ? Resolution.HOUR : Resolution.MINUTE).stepSeconds();
       drift = 0.9 * drift + shared.nextDouble(-0.02, 0.02);
       double rate =
-          market.rate(at + 500L * seconds, false)
+          market.rate(at + 500L * seconds, Traffic.NORMAL)
               * shop.share()
               * (1 + drift + own.nextDouble(-0.05, 0.05));
       at += 1_000L * seconds;

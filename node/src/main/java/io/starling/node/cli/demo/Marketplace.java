@@ -7,15 +7,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The generated load: one shop per segment, with skewed popularity and a daily cycle.
  *
- * <p>Every node starts with the same total load, so only the sale gives the balancer a reason to
- * act. The cycle has its maximum at the start, so the demo behaves alike at any time of day.
- * Immutable.
+ * <p>Every node starts with the same total load, so only a peak gives the balancer a reason to act.
+ * The cycle has its maximum at the start, so the demo behaves alike at any time of day. Immutable.
  */
 final class Marketplace {
   static final int RATE_PER_SECOND = 900;
@@ -23,13 +24,13 @@ final class Marketplace {
   static final double READ_RATIO = 0.99;
 
   /** High enough that the busy node needs both peers; with one it would stop at the threshold. */
-  static final int SALE_FACTOR = 8;
+  static final int PEAK_FACTOR = 8;
 
   private static final int ITEMS = 8;
-  private static final int SALE_SHOPS = 15;
+  private static final int PEAK_SHOPS = 15;
 
-  /** The share of their node's normal load that the shops of the sale have. */
-  private static final double SALE_SHARE = 0.75;
+  /** The share of their node's normal load that the shops of a peak have. */
+  private static final double PEAK_SHARE = 0.75;
 
   /** The trending item's share of its shop. Above one half, the balancer treats it as a hot key. */
   private static final double TRENDING_SHARE = 0.4;
@@ -42,8 +43,9 @@ final class Marketplace {
    * A group of keys with one hash tag.
    *
    * @param share of the normal load of the cluster
+   * @param peak during which its load rises, if any
    */
-  record Shop(int id, int segment, double share, boolean joinsSale) {
+  record Shop(int id, int segment, double share, @Nullable Traffic peak) {
     byte[] key(int item) {
       return itemKey(id, item);
     }
@@ -51,9 +53,9 @@ final class Marketplace {
 
   /**
    * @param primaries the node that leads each segment
-   * @param saleNode leads all shops of the sale
+   * @param peaks the peak whose shops a node leads, by node
    */
-  Marketplace(List<String> primaries, String saleNode, long startMillis) {
+  Marketplace(List<String> primaries, Map<String, Traffic> peaks, long startMillis) {
     this.startMillis = startMillis;
     SegmentLayout layout = new SegmentLayout(primaries.size());
     List<String> nodes = primaries.stream().distinct().toList();
@@ -64,17 +66,18 @@ final class Marketplace {
               .boxed()
               .toList();
       double share = 1.0 / nodes.size();
-      if (node.equals(saleNode)) {
-        for (int segment : led.subList(0, SALE_SHOPS)) {
+      Traffic peak = peaks.get(node);
+      if (peak != null) {
+        for (int segment : led.subList(0, PEAK_SHOPS)) {
           shops.add(
-              new Shop(shopIn(layout, segment), segment, share * SALE_SHARE / SALE_SHOPS, true));
+              new Shop(shopIn(layout, segment), segment, share * PEAK_SHARE / PEAK_SHOPS, peak));
         }
-        addSkewed(layout, led.subList(SALE_SHOPS, led.size()), share * (1 - SALE_SHARE));
+        addSkewed(layout, led.subList(PEAK_SHOPS, led.size()), share * (1 - PEAK_SHARE));
       } else {
         addSkewed(layout, led, share);
       }
     }
-    this.trending = saleShops().getFirst();
+    this.trending = shopsOf(Traffic.SALE).getFirst();
   }
 
   private void addSkewed(SegmentLayout layout, List<Integer> segments, double share) {
@@ -86,7 +89,7 @@ final class Marketplace {
     double sum = Arrays.stream(weights).sum();
     for (int i = 0; i < weights.length; i++) {
       int segment = segments.get(i);
-      shops.add(new Shop(shopIn(layout, segment), segment, share * weights[i] / sum, false));
+      shops.add(new Shop(shopIn(layout, segment), segment, share * weights[i] / sum, null));
     }
   }
 
@@ -105,8 +108,8 @@ final class Marketplace {
     return List.copyOf(shops);
   }
 
-  List<Shop> saleShops() {
-    return shops.stream().filter(Shop::joinsSale).toList();
+  List<Shop> shopsOf(Traffic peak) {
+    return shops.stream().filter(shop -> shop.peak() == peak).toList();
   }
 
   List<byte[]> keys() {
@@ -124,26 +127,26 @@ final class Marketplace {
   }
 
   /** Requests per second to all shops. */
-  double rate(long atMillis, boolean sale) {
+  double rate(long atMillis, Traffic traffic) {
     double angle = 2 * Math.PI * (atMillis - startMillis) / Duration.ofDays(1).toMillis();
     return RATE_PER_SECOND
-        * totalWeight(sale)
+        * totalWeight(traffic)
         * (0.73 + 0.33 * Math.cos(angle) - 0.06 * Math.cos(2 * angle));
   }
 
-  byte[] drawKey(SplittableRandom random, boolean sale) {
-    Shop shop = drawShop(random, sale);
-    if (sale && shop.equals(trending) && random.nextDouble() < TRENDING_SHARE) {
+  byte[] drawKey(SplittableRandom random, Traffic traffic) {
+    Shop shop = drawShop(random, traffic);
+    if (traffic == Traffic.SALE && shop.equals(trending) && random.nextDouble() < TRENDING_SHARE) {
       return trendingKey();
     }
     // A log-uniform rank approximates Zipf's law.
     return shop.key((int) Math.pow(ITEMS + 1, random.nextDouble()));
   }
 
-  private Shop drawShop(SplittableRandom random, boolean sale) {
-    double remaining = random.nextDouble(totalWeight(sale));
+  private Shop drawShop(SplittableRandom random, Traffic traffic) {
+    double remaining = random.nextDouble(totalWeight(traffic));
     for (Shop shop : shops) {
-      remaining -= weight(shop, sale);
+      remaining -= weight(shop, traffic);
       if (remaining < 0) {
         return shop;
       }
@@ -151,11 +154,11 @@ final class Marketplace {
     return shops.getLast();
   }
 
-  private double totalWeight(boolean sale) {
-    return sale ? 1 + (SALE_FACTOR - 1) * SALE_SHOPS * trending.share() : 1;
+  private double totalWeight(Traffic traffic) {
+    return traffic == Traffic.NORMAL ? 1 : 1 + (PEAK_FACTOR - 1) * PEAK_SHOPS * trending.share();
   }
 
-  private static double weight(Shop shop, boolean sale) {
-    return shop.share() * (sale && shop.joinsSale() ? SALE_FACTOR : 1);
+  private static double weight(Shop shop, Traffic traffic) {
+    return shop.share() * (shop.peak() == traffic ? PEAK_FACTOR : 1);
   }
 }

@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Judges what was observed before and during the peak. */
+/** Judges what was observed before and during a peak. */
 final class PeakChecks {
   /** The {@code node-threshold} of the demo's nodes. */
   static final double THRESHOLD = 0.75;
 
-  /** The sale nearly triples the traffic. With much less, low utilisation would prove nothing. */
+  /** A peak nearly triples the traffic. With much less, low utilisation would prove nothing. */
   private static final double RISE_MIN = 2;
 
   private PeakChecks() {}
 
   /**
-   * The completed moves that the forecast caused: the segment has left its primary, and that node's
-   * last decision on it names the forecast.
+   * The completed moves of one kind: the segment has left its primary, and that node's last
+   * decision on it has that kind.
    *
    * @param decisions newest first
-   * @param before the primary of each segment when the peak was announced
+   * @param before the primary of each segment before the moves
    */
-  static List<Decision> forecastMoves(
-      List<Decision> decisions, List<String> before, List<String> now) {
+  static List<Decision> moves(
+      String kind, List<Decision> decisions, List<String> before, List<String> now) {
     Map<Integer, Decision> last = new TreeMap<>();
     for (Decision decision : decisions) {
       int segment = decision.segment();
@@ -34,7 +34,7 @@ final class PeakChecks {
         last.putIfAbsent(segment, decision);
       }
     }
-    return last.values().stream().filter(decision -> decision.kind().equals("forecast")).toList();
+    return last.values().stream().filter(decision -> decision.kind().equals(kind)).toList();
   }
 
   static Check movedAhead(int segments) {
@@ -44,6 +44,14 @@ final class PeakChecks {
             true,
             "the forecast moved %d segment%s before the sale."
                 .formatted(segments, segments == 1 ? "" : "s"));
+  }
+
+  /** A node that reacts sheds until it is near its threshold, which can be on either side of it. */
+  static Check relieved(int segments, Utilisation peak) {
+    return new Check(
+        segments > 0 && peak.max() < 1,
+        "the load moved %d segment%s, and the busiest node is at %.0f%% of its capacity."
+            .formatted(segments, segments == 1 ? "" : "s", 100 * peak.max()));
   }
 
   static Check absorbed(Utilisation normal, Utilisation peak) {

@@ -22,14 +22,14 @@ import picocli.CommandLine.Spec;
 /** {@code starling demo}: owns the processes and files of the cluster that {@link Demo} uses. */
 @Command(
     name = "demo",
-    header = "Watch a temporary cluster prepare for a peak and survive a crash.",
+    header = "Watch a temporary cluster handle load peaks and survive a crash.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpWidth = 100,
     description = {
       "%nStarts three local nodes with generated history and load, and prints the address of"
-          + " the web console. It announces a peak, reports what the cluster does about it, kills a"
-          + " node and reads every order back. This takes two to three minutes.",
+          + " the web console. It overloads a node, announces a peak, reports what the cluster does"
+          + " about each, kills a node and reads every order back. This takes two to three minutes.",
       "%nThe cluster then runs under load until Ctrl-C, which deletes its data."
     },
     footer = {

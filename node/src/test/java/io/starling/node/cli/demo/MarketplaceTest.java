@@ -11,6 +11,7 @@ import io.starling.forecast.history.Resolution;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -23,17 +24,22 @@ class MarketplaceTest {
   private final Marketplace market =
       new Marketplace(
           IntStream.range(0, Demo.SEGMENTS).mapToObj(segment -> "n" + segment % 3).toList(),
-          "n0",
+          Map.of("n0", Traffic.SALE, "n1", Traffic.HOT_SPOT),
           NOW);
 
   @Test
   void normalLoadIsEvenAcrossNodes() {
-    assertArrayEquals(new double[] {0.2, 0.2, 0.2}, utilisation(false), 0.02);
+    assertArrayEquals(new double[] {0.2, 0.2, 0.2}, utilisation(Traffic.NORMAL), 0.02);
   }
 
   @Test
   void withoutMovesTheSaleSaturatesOneNode() {
-    assertArrayEquals(new double[] {1.28, 0.2, 0.2}, utilisation(true), 0.02);
+    assertArrayEquals(new double[] {1.28, 0.2, 0.2}, utilisation(Traffic.SALE), 0.02);
+  }
+
+  @Test
+  void withoutMovesTheHotSpotSaturatesAnother() {
+    assertArrayEquals(new double[] {0.2, 1.28, 0.2}, utilisation(Traffic.HOT_SPOT), 0.02);
   }
 
   @Test
@@ -42,7 +48,7 @@ class MarketplaceTest {
     LoadHistory<SegmentQuantity> history = LoadHistory.ofSegment();
     long first = HistoryCodec.merge(history, GeneratedHistory.of(market, shop, NOW), NOW);
     assertEquals(7, Duration.ofMillis(NOW - first).toDays());
-    double live = market.rate(NOW, false) * shop.share() * Marketplace.VALUE_BYTES;
+    double live = market.rate(NOW, Traffic.NORMAL) * shop.share() * Marketplace.VALUE_BYTES;
     assertEquals(
         live,
         history.perSecond(
@@ -50,17 +56,20 @@ class MarketplaceTest {
         0.1 * live);
   }
 
-  private double[] utilisation(boolean sale) {
+  private double[] utilisation(Traffic traffic) {
     SegmentLayout layout = new SegmentLayout(Demo.SEGMENTS);
     SplittableRandom random = new SplittableRandom(1);
     Set<String> stored =
         market.keys().stream().map(key -> new String(key, UTF_8)).collect(Collectors.toSet());
     double[] byNode = new double[3];
     for (int i = 0; i < DRAWS; i++) {
-      byte[] key = market.drawKey(random, sale);
+      byte[] key = market.drawKey(random, traffic);
       assertTrue(stored.contains(new String(key, UTF_8)));
       byNode[layout.segmentOfKey(key) % 3] +=
-          market.rate(NOW, sale) / DRAWS * Marketplace.VALUE_BYTES / Demo.NETWORK_BYTES_PER_SECOND;
+          market.rate(NOW, traffic)
+              / DRAWS
+              * Marketplace.VALUE_BYTES
+              / Demo.NETWORK_BYTES_PER_SECOND;
     }
     return byNode;
   }

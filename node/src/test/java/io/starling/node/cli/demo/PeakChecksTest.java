@@ -36,6 +36,13 @@ class PeakChecksTest {
   }
 
   @Test
+  void aHotSpotIsRelievedIfMovesBringEveryNodeWithinItsCapacity() {
+    assertTrue(PeakChecks.relieved(7, load(0.5, 0.77, 0.5)).passed());
+    assertFalse(PeakChecks.relieved(1, load(0.3, 1.1, 0.2)).passed());
+    assertFalse(PeakChecks.relieved(0, NORMAL).passed());
+  }
+
+  @Test
   void aPeakThatDidNotArriveFails() {
     assertFalse(PeakChecks.absorbed(NORMAL, NORMAL).passed());
     assertFalse(PeakChecks.absorbed(load(0, 0, 0), load(0, 0, 0)).passed());
@@ -43,7 +50,7 @@ class PeakChecksTest {
 
   private static boolean movedAhead(String primaryNow, Decision... newestFirst) {
     return PeakChecks.movedAhead(
-            PeakChecks.forecastMoves(List.of(newestFirst), List.of("a"), List.of(primaryNow))
+            PeakChecks.moves("forecast", List.of(newestFirst), List.of("a"), List.of(primaryNow))
                 .size())
         .passed();
   }
