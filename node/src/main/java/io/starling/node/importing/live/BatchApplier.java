@@ -203,7 +203,10 @@ final class BatchApplier {
     for (int i = 0; i < results.size(); i++) {
       List<byte[]> command = commands.get(i);
       if (results.get(i) instanceof Reply.Failure failure) {
-        failures.add(Translation.describe(command, database) + ": " + Translation.reason(command, failure.line()));
+        failures.add(
+            Translation.describe(command, database)
+                + ": "
+                + Translation.reason(command, failure.line()));
       } else if (Ascii.spells(command.getFirst(), "select")) {
         database = Integer.parseInt(Translation.word(command, 1));
       }
