@@ -197,6 +197,11 @@ public final class ClusterOptions {
     nodeOptions = List.of("--replicas", String.valueOf(copies));
   }
 
+  /** Where the next cluster keeps its data and logs. */
+  public void useDirectory(Path next) {
+    directory = next;
+  }
+
   boolean withSecret() {
     return withSecret;
   }

@@ -41,6 +41,7 @@ final class MatrixRun {
 
   private final Acceptance acceptance;
   private final String commit;
+  private final Optional<Path> directory;
   private final Set<Scenario> shown = new LinkedHashSet<>();
 
   /**
@@ -54,6 +55,7 @@ final class MatrixRun {
     }
     this.acceptance = acceptance;
     this.commit = SourceCommit.of(program);
+    this.directory = acceptance.cluster().directory();
   }
 
   /**
@@ -76,6 +78,9 @@ final class MatrixRun {
       List<Scenario> next = ofOneSize(matrix.next(possible, SCENARIOS_PER_CLUSTER));
       if (next.isEmpty()) {
         break;
+      }
+      if (directory.isPresent()) {
+        acceptance.cluster().useDirectory(newDirectoryIn(directory.get()));
       }
       Duration left = Duration.ofNanos(deadline - System.nanoTime());
       held &= enter(matrix, next, seed + matrix.runs(), left);
@@ -112,6 +117,11 @@ final class MatrixRun {
   /** Of these, those that can share a cluster with the first. */
   private static List<Scenario> ofOneSize(List<Scenario> next) {
     return next.stream().filter(each -> Size.of(each).equals(Size.of(next.getFirst()))).toList();
+  }
+
+  /** Clusters differ in size, so none may start on the data of an earlier one. */
+  static Path newDirectoryIn(Path parent) throws IOException {
+    return Files.createTempDirectory(Files.createDirectories(parent), "cluster-");
   }
 
   private static void keep(Matrix matrix) throws IOException {

@@ -1,10 +1,14 @@
 package io.starling.chaos.scenario.survival;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.starling.chaos.harness.faults.Scenario;
 import io.starling.chaos.scenario.survival.MatrixRun.Size;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class MatrixRunTest {
   @Test
@@ -18,6 +22,15 @@ final class MatrixRunTest {
   void hasACopyInEachZoneAndANodeToReplaceIt() {
     assertSize(new Size(6, 3), "idle/zone-loss", "upgrading/zone-loss");
     assertSize(new Size(5, 3), "moving/zone-loss", "joining/zone-loss", "draining/zone-loss");
+  }
+
+  @Test
+  void givesEachClusterItsOwnDirectory(@TempDir Path scratch) throws IOException {
+    Path chosen = scratch.resolve("chosen");
+    Path first = MatrixRun.newDirectoryIn(chosen);
+    Path second = MatrixRun.newDirectoryIn(chosen);
+    assertNotEquals(first, second);
+    assertEquals(chosen, second.getParent());
   }
 
   private static void assertSize(Size size, String... words) {
