@@ -110,12 +110,13 @@ record RequestRouting(SegmentLayout layout, Request request, boolean layoutMayCh
             .toList();
     runner.atOneInstant(
         TransactionRequests.exec(TransactionRequests.NO_TOKEN, Access.READ, commands),
-        (reply, segments) ->
-            listener.finished(
-                reply instanceof Reply.Array(List<Reply> bySegment)
-                    ? ownResults(commands, bySegment)
-                    : reply,
-                segments));
+        (reply, segments) -> {
+          if (reply instanceof Reply.Array array) {
+            listener.finished(ownResults(commands, array.items()), segments);
+          } else {
+            listener.finished(reply, segments);
+          }
+        });
   }
 
   private Reply ownResults(List<List<byte[]>> commands, List<Reply> bySegment) {
