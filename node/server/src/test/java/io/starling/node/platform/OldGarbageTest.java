@@ -39,7 +39,8 @@ final class OldGarbageTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-Xms64m",
-                "-XX:NewSize=32m",
+                // Fixed: JDK 27 would grow it, and a quarter of the values would stay young.
+                "-Xmn32m",
                 "-Xmx1g",
                 "-cp",
                 System.getProperty("java.class.path"),
