@@ -14,12 +14,10 @@ import io.starling.chaos.simulation.planted.PlantedBug;
 import io.starling.chaos.simulation.scenario.Scenario;
 import io.starling.chaos.simulation.scenario.Stage;
 import io.starling.chaos.simulation.world.DiskImage;
-import io.starling.node.replication.protocol.ReplicaEvent;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -109,25 +107,6 @@ class PlantedBugsTest {
         LongStream.rangeClosed(1, 40)
             .mapToObj(seed -> Scenario.TWO_REPLICA_SETS.play(seed, bug.sabotage()))
             .anyMatch(bug::isFoundBy));
-  }
-
-  /** The primary learns of its decision, and is cut off before it can announce it. */
-  @Test
-  void findsTwoValuesInOneBallot() {
-    assertFound(
-        PlantedBug.TWO_PROPOSALS_IN_A_BALLOT,
-        stage -> {
-          Machine primary = stage.primary(0);
-          List<Machine> backups = stage.backups(0);
-          backups.forEach(backup -> stage.slow(backup, primary, Duration.ofMillis(60)));
-          AtomicBoolean proposed = new AtomicBoolean();
-          stage.atNext(ReplicaEvent.HandingOver.class, () -> proposed.set(true));
-          stage.move(0, backups.getFirst().id(), stage.latest(0).members());
-          stage.await("the proposal", proposed::get);
-          stage.pass(Duration.ofMillis(50));
-          stage.cut(List.of(primary), backups);
-          stage.pass(Duration.ofSeconds(15));
-        });
   }
 
   /** The rolled-back copy makes a majority with one that has missed the same writes. */

@@ -134,6 +134,12 @@ public enum Scenario {
       3,
       PlantedBug.FORWARDED_AGAIN,
       Scripts::passTheRoleToWhoHearsOfItLate),
+  UNANNOUNCED_DECISION(
+      "Paxos",
+      "the primary learns that its handover is decided, and is cut off before it can announce that",
+      3,
+      PlantedBug.TWO_PROPOSALS_IN_A_BALLOT,
+      Scripts::cutOffAfterADecision),
   READS_AT_BACKUPS(
       "quorum leases",
       "backups with read leases lag, pause and are cut off, while the primary moves and restarts",

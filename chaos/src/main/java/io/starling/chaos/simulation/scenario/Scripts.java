@@ -45,6 +45,21 @@ final class Scripts {
   }
 
   /** Who sees the other backup has it replaced, while the two do not see each other. */
+  static void cutOffAfterADecision(Stage stage) {
+    stage.pass(Duration.ofSeconds(4));
+    Machine primary = stage.primary(SEGMENT);
+    List<Machine> backups = stage.backups(SEGMENT);
+    backups.forEach(backup -> stage.slow(backup, primary, Duration.ofMillis(60)));
+    AtomicBoolean proposed = new AtomicBoolean();
+    stage.atNext(ReplicaEvent.HandingOver.class, () -> proposed.set(true));
+    stage.move(SEGMENT, backups.getFirst().id(), stage.latest(SEGMENT).members());
+    stage.await("the proposal", proposed::get);
+    stage.pass(Duration.ofMillis(50));
+    stage.cut(List.of(primary), backups);
+    stage.pass(Duration.ofSeconds(15));
+    stage.heal();
+  }
+
   static void changeMembersThatSeeDifferently(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
       Machine parted = stage.backups(SEGMENT).get(i % 2);
