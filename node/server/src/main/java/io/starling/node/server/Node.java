@@ -153,7 +153,8 @@ public final class Node implements RunningNode {
         tls::expirySeconds);
     Map<String, AdminAction> actions = new TreeMap<>(control.actions());
     actions.put("acl-reset-default", new ResetDefaultUser(data.services().access()));
-    Readiness readiness = new NodeReadiness(data.catalog()::isAvailable, picture);
+    Readiness readiness =
+        new NodeReadiness(data.catalog()::isAvailable, picture, clients.sentinel()::hasHadMaster);
     admin.serve(new AdminPorts(readiness, picture, metrics.registry(), actions));
   }
 

@@ -4,12 +4,20 @@ import io.starling.node.admin.Readiness;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** A node is ready when it has the catalog, which logins need, and its segments are ready. */
-record NodeReadiness(BooleanSupplier hasCatalog, Readiness segments) implements Readiness {
+/**
+ * A node is ready when it has the catalog, which logins need, its segments are ready, and it can
+ * name a master to Sentinel clients.
+ */
+record NodeReadiness(BooleanSupplier hasCatalog, Readiness segments, BooleanSupplier hasMaster)
+    implements Readiness {
   @Override
   public List<String> obstacles() {
-    return hasCatalog.getAsBoolean()
-        ? segments.obstacles()
-        : List.of("waiting for the catalog of ACL users");
+    if (!hasCatalog.getAsBoolean()) {
+      return List.of("waiting for the catalog of ACL users");
+    }
+    List<String> obstacles = segments.obstacles();
+    return obstacles.isEmpty() && !hasMaster.getAsBoolean()
+        ? List.of("waiting for a node to name to Sentinel clients")
+        : obstacles;
   }
 }

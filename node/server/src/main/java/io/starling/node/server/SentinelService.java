@@ -42,6 +42,7 @@ final class SentinelService {
   private final SentinelEvents events;
   private volatile NamePins pins = NamePins.NONE;
   private final SentinelCommands commands;
+  private volatile boolean hasHadMaster;
 
   private boolean served;
   private long trustedUntilNanos = System.nanoTime();
@@ -90,6 +91,11 @@ final class SentinelService {
     return directory;
   }
 
+  /** Whether there has been a node to name since the start. Any thread. */
+  boolean hasHadMaster() {
+    return hasHadMaster;
+  }
+
   /** Sends clients elsewhere while this node still serves them. */
   synchronized void announceStop() {
     stopping = true;
@@ -110,6 +116,9 @@ final class SentinelService {
       }
     }
     List<ServiceDirectory.Switch> switches = directory.update(candidates, pins, now);
+    if (!candidates.isEmpty()) {
+      hasHadMaster = true;
+    }
     switches.forEach(this::announce);
     for (SentinelEvents.Event event : events.of(switches)) {
       ofPort.announce(

@@ -71,6 +71,22 @@ class SentinelIT {
     }
   }
 
+  @Test
+  void aNodeNamesAMasterAsSoonAsItIsReady() throws Exception {
+    RealNode stopped = RealNode.found(directory, Map.of(Setting.SEGMENTS, "16"));
+    stopped.awaitPage("/readyz", page -> page.startsWith("ready"));
+    stopped.stop();
+
+    // Whether readiness comes first depends on the phases of two timers.
+    for (int start = 0; start < 5; start++) {
+      try (RealNode node = stopped.restart()) {
+        node.awaitPage("/readyz", page -> page.startsWith("ready"));
+
+        assertEquals(node.port(), namedPort(node, NAME));
+      }
+    }
+  }
+
   private static BlockingQueue<String> subscribe(RedisClient lettuce, RealNode node) {
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     var connection = lettuce.connectPubSub(RedisURI.create("127.0.0.1", node.port()));
