@@ -88,7 +88,7 @@ final class ContractNode implements AutoCloseable {
     process = builder.start();
   }
 
-  private static synchronized int freePort() throws IOException {
+  static synchronized int freePort() throws IOException {
     while (true) {
       try (ServerSocket socket =
           new ServerSocket(nextPort++, 1, InetAddress.getLoopbackAddress())) {

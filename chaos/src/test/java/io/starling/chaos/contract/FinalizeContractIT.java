@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/** Finalizes the data directories of the releases with feature levels 1 and 2. */
+/** Finalizes the data directories of the releases with feature levels 1 to 3. */
 @Tag("long")
 class FinalizeContractIT {
   private static final String FINALIZE = "/api/cluster/upgrade-finalize";

@@ -47,6 +47,17 @@ class NodeContractTest {
   }
 
   @TestFactory
+  List<DynamicTest> keepsTheSentinelAndReplicaPorts() throws IOException {
+    return forEachWith(
+        SentinelFacts.SENTINEL + ".txt",
+        release -> {
+          for (var transcript : SentinelFacts.replay(release, scratch).entrySet()) {
+            assertIterableEquals(release.read(transcript.getKey()), transcript.getValue());
+          }
+        });
+  }
+
+  @TestFactory
   List<DynamicTest> opensAKilledDirectory() throws IOException {
     assumeTrue(Files.isReadable(BOOT_ID), "without a boot id every crash counts as a reboot");
     return forEach(release -> openCrashed(release, "killed", Files.readString(BOOT_ID).strip()));

@@ -36,8 +36,7 @@ public final class RecordRelease {
   }
 
   /**
-   * Takes the fixture directory, which holds the three Redis transcripts, and an empty scratch
-   * directory.
+   * Takes the fixture directory, which holds the Redis transcripts, and an empty scratch directory.
    */
   public static void main(String[] arguments) throws Exception {
     RecordRelease recorder =
@@ -46,6 +45,7 @@ public final class RecordRelease {
     recorder.declarations();
     recorder.singleNode();
     recorder.interfaces();
+    recorder.sentinelPorts();
     recorder.drainingCluster();
     PreparedTransaction.record(recorder.release, recorder.scratch);
   }
@@ -146,6 +146,13 @@ public final class RecordRelease {
               release.featureLevel(),
               release.read("peer-messages"),
               kinds -> System.nanoTime() - start > WARM_UP.toNanos()));
+    }
+  }
+
+  private void sentinelPorts() throws Exception {
+    Path directory = Files.createDirectory(scratch.resolve("sentinel"));
+    for (var transcript : SentinelFacts.replay(release, directory).entrySet()) {
+      release.write(transcript.getKey(), transcript.getValue());
     }
   }
 
