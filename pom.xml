@@ -6,7 +6,7 @@
 
   <groupId>io.starling</groupId>
   <artifactId>starling-parent</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Starling</name>
