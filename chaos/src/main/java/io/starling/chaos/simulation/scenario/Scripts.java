@@ -44,7 +44,7 @@ final class Scripts {
     }
   }
 
-  /** Who sees the other backup has it replaced, while the two do not see each other. */
+  /** The primary learns of its decision, and is cut off before it can announce it. */
   static void cutOffAfterADecision(Stage stage) {
     stage.pass(Duration.ofSeconds(4));
     Machine primary = stage.primary(SEGMENT);
@@ -60,6 +60,7 @@ final class Scripts {
     stage.heal();
   }
 
+  /** Who sees the other backup has it replaced, while the two do not see each other. */
   static void changeMembersThatSeeDifferently(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
       Machine parted = stage.backups(SEGMENT).get(i % 2);
