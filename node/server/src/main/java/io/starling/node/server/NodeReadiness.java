@@ -17,7 +17,7 @@ record NodeReadiness(BooleanSupplier hasCatalog, Readiness segments, BooleanSupp
     }
     List<String> obstacles = segments.obstacles();
     return obstacles.isEmpty() && !hasMaster.getAsBoolean()
-        ? List.of("waiting for a node to name to Sentinel clients")
+        ? List.of("no master is known yet for Sentinel clients")
         : obstacles;
   }
 }
