@@ -44,6 +44,9 @@ final class PeerMessageTransport implements Transport {
   /** With which a node tells another whom it takes for members, every few seconds. */
   private static final String SYNC = "sc/membership/sync";
 
+  /** No host has a slash. */
+  private static final String SEED = "seed/";
+
   private final PeerConnections peers;
   private final LostMembers lost;
   private final Consumer<byte[]> periodicSync;
@@ -66,6 +69,18 @@ final class PeerMessageTransport implements Transport {
     this.peers = peers;
     this.lost = lost;
     peers.onMessage(MessageKind.MEMBERSHIP, (kind, from, payload) -> receive(from, payload));
+  }
+
+  /**
+   * A seed in the form to give to ScaleCube. It drops a plain address that has this node's port and
+   * the machine's name or address, although that can be another node's.
+   */
+  static String seed(PeerAddress address) {
+    return SEED + address;
+  }
+
+  private static PeerAddress parse(String address) {
+    return PeerAddress.parse(address.startsWith(SEED) ? address.substring(SEED.length()) : address);
   }
 
   @Override
@@ -109,9 +124,7 @@ final class PeerMessageTransport implements Transport {
           // that nobody waits for any more must not be logged as an error.
           boolean suppressCancel = true;
           CompletionStage<Mono<Void>> outcome =
-              peers
-                  .connect(PeerAddress.parse(address))
-                  .handle((node, failure) -> sent(node, failure, bytes));
+              peers.connect(parse(address)).handle((node, failure) -> sent(node, failure, bytes));
           return Mono.fromFuture(outcome.toCompletableFuture(), suppressCancel)
               .flatMap(Function.identity());
         });

@@ -111,7 +111,8 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
                     .seedMembers(
                         Stream.concat(seeds.stream(), remembered.stream())
                             .distinct()
-                            .map(PeerAddress::toString)
+                            .filter(seed -> !seed.equals(transport.address()))
+                            .map(PeerMessageTransport::seed)
                             .toList()));
   }
 

@@ -36,17 +36,16 @@ final class ClusterNode implements AutoCloseable {
       ClusterId cluster,
       NodeId id,
       long incarnation,
-      int port,
+      PeerAddress bind,
       List<PeerAddress> seeds)
       throws Exception {
     this.id = id;
     this.cluster = cluster;
-    PeerAddress bind = new PeerAddress("127.0.0.1", port);
     this.transport =
         NettyPeerTransport.open(
             loops,
             new PeerIdentity(id, incarnation, cluster),
-            PeerSettings.of(bind, "127.0.0.1", SharedSecret.of("secret")),
+            PeerSettings.of(bind, bind.host(), SharedSecret.of("secret")),
             new SecureRandom());
     Member self = new Member(id, incarnation, transport.address(), 6379, 7379, 9379, "a");
     this.membership = new ScaleCubeMembership(transport, cluster, self, seeds);
@@ -67,11 +66,16 @@ final class ClusterNode implements AutoCloseable {
   }
 
   static ClusterNode open(IoEventLoopGroup loops, long id, ClusterNode... seeds) throws Exception {
+    return openAt(new PeerAddress("127.0.0.1", 0), loops, id, seeds);
+  }
+
+  static ClusterNode openAt(PeerAddress bind, IoEventLoopGroup loops, long id, ClusterNode... seeds)
+      throws Exception {
     List<PeerAddress> addresses =
         List.of(seeds).stream().map(seed -> seed.transport.address()).toList();
     ClusterId cluster =
         seeds.length == 0 ? new ClusterId(7, NEXT_CLUSTER.getAndIncrement()) : seeds[0].cluster;
-    return new ClusterNode(loops, cluster, new NodeId(id << 32, id), id, 0, addresses);
+    return new ClusterNode(loops, cluster, new NodeId(id << 32, id), id, bind, addresses);
   }
 
   /** Another process on this node's port, once this one is gone. */
@@ -82,7 +86,7 @@ final class ClusterNode implements AutoCloseable {
         cluster,
         successorId,
         transport.address().port(),
-        transport.address().port(),
+        transport.address(),
         List.of(seed.transport.address()));
   }
 

@@ -15,11 +15,13 @@ import io.starling.gossip.membership.MembershipEvent.MemberJoined;
 import io.starling.gossip.membership.MembershipEvent.MemberLeft;
 import io.starling.gossip.transport.EventLoops;
 import io.starling.gossip.transport.MessageKind;
+import io.starling.gossip.transport.PeerAddress;
 import io.starling.storage.id.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.net.InetAddress;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -60,6 +64,22 @@ class ScaleCubeMembershipTest {
       assertEquals(departed, assertInstanceOf(MemberLeft.class, a.nextEvent()).member().nodeId());
       assertEquals(departed, assertInstanceOf(MemberLeft.class, b.nextEvent()).member().nodeId());
       assertFalse(b.memberIds().contains(departed));
+    }
+  }
+
+  /** ScaleCube takes the address of the machine's name for the node's own. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void nodesThatDifferOnlyInTheirLoopbackAddressFindEachOther() throws Exception {
+    InetAddress machine = InetAddress.getLocalHost();
+    String host = machine.isLoopbackAddress() ? machine.getHostAddress() : "127.0.0.1";
+    try (ClusterNode a = ClusterNode.openAt(new PeerAddress(host, 0), loops, 1)) {
+      int port = a.transport.address().port();
+      try (ClusterNode b = ClusterNode.openAt(new PeerAddress("127.0.0.2", port), loops, 2, a);
+          ClusterNode c = ClusterNode.openAt(new PeerAddress("127.0.0.3", port), loops, 3, a)) {
+        assertEquals(Set.of(b.id, c.id), joined(a, 2));
+        assertEquals(Set.of(a.id, b.id), joined(c, 2));
+      }
     }
   }
 
