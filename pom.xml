@@ -602,6 +602,7 @@
               <exclude>io/starling/node/disk/**</exclude>
               <exclude>io/starling/node/importing/**</exclude>
               <exclude>io/starling/node/input/**</exclude>
+              <exclude>io/starling/node/kernel/**</exclude>
               <exclude>io/starling/node/remote/**</exclude>
               <exclude>io/starling/node/loop/**</exclude>
               <exclude>io/starling/node/platform/**</exclude>

@@ -89,52 +89,123 @@ require_jdk() {
   fi
 }
 
-# Lowers `memory_mb` to the limits in file $3 of cgroup $2 and its ancestors, in the hierarchy mounted at $1. A container
-# sees its own cgroup as the root.
+# Calls $2 with the folder of each cgroup that limits this process: its own and their ancestors, in version 2 and for
+# controller $3 of version 1. A container sees its own cgroup as the root. $1 is the root of the file system.
+each_cgroup() {
+  [ -r "$1/proc/self/cgroup" ] || return 0
+  while IFS=: read -r _ controllers group; do
+    case ,$controllers, in
+      ,,) hierarchy=$1/sys/fs/cgroup ;;
+      *,"$3",*) hierarchy=$1/sys/fs/cgroup/$3 ;;
+      *) continue ;;
+    esac
+    group=${group%/}
+    while :; do
+      "$2" "$hierarchy$group"
+      case $group in */*) group=${group%/*} ;; *) break ;; esac
+    done
+  done <"$1/proc/self/cgroup"
+}
+
+# Whether $1 is a positive number that is small enough to calculate with.
+is_count() { case $1 in '' | 0* | *[!0-9]* | ????????????????*) return 1 ;; esac }
+
+# Lowers `memory_mb` to the limits of the cgroup in $1.
 apply_memory_limits() {
-  group=${2%/}
-  while :; do
-    if [ -r "$1$group/$3" ] && read -r limit <"$1$group/$3"; then
-      case $limit in
-        '' | *[!0-9]*) ;;
-        *) [ ${#limit} -gt 15 ] || [ $((limit >> 20)) -ge "$memory_mb" ] || memory_mb=$((limit >> 20)) ;;
-      esac
+  for file in memory.max memory.high memory.limit_in_bytes; do
+    if [ -r "$1/$file" ] && read -r limit <"$1/$file" && is_count "$limit"; then
+      memory_mb=$(((limit >> 20) < memory_mb ? limit >> 20 : memory_mb))
     fi
-    case $group in */*) group=${group%/*} ;; *) break ;; esac
   done
+}
+
+# Lowers `cores` to the quota of the cgroup in $1, rounded up as the JVM does.
+apply_cpu_quota() {
+  quota='' period=''
+  if [ -r "$1/cpu.max" ]; then
+    read -r quota period <"$1/cpu.max" || :
+  elif [ -r "$1/cpu.cfs_quota_us" ] && [ -r "$1/cpu.cfs_period_us" ]; then
+    read -r quota <"$1/cpu.cfs_quota_us" || :
+    read -r period <"$1/cpu.cfs_period_us" || :
+  fi
+  if is_count "$quota" && is_count "$period" && [ "$quota" -lt $((cores * period)) ]; then
+    cores=$(((quota + period - 1) / period))
+  fi
 }
 
 # Sets `heap_mb`: 2 GiB, or what fits into the memory limit beside the rest of the process.
 # $1 is the root of the file system.
 choose_heap() {
   memory_mb=4096
-  if [ -r "$1/proc/self/cgroup" ]; then
-    while IFS=: read -r _ controllers path; do
-      case ,$controllers, in
-        ,,) apply_memory_limits "$1/sys/fs/cgroup" "$path" memory.max ;;
-        *,memory,*) apply_memory_limits "$1/sys/fs/cgroup/memory" "$path" memory.limit_in_bytes ;;
-      esac
-    done <"$1/proc/self/cgroup"
-  fi
+  each_cgroup "$1" apply_memory_limits memory
   heap_mb=$(((memory_mb - 288) * 3 / 5))
   [ "$heap_mb" -le $((memory_mb / 2)) ] || heap_mb=$((memory_mb / 2))
   [ "$heap_mb" -ge 64 ] || heap_mb=64
 }
 
-# Sets `loops_young_mb` for a node with these arguments. All loops stand still during a collection, whose length depends
-# on what survives, so each gets 32 MiB of its own. The default is a loop for two processors.
-choose_young() {
-  loops=${STARLING_LOOPS:-0} previous=
+# Sets `value` to that of the last flag --$1 among the arguments from $3 on, or else to $2.
+read_flag() {
+  flag=--$1 value=$2 previous=
+  shift 2
   for argument; do
     case $previous,$argument in
-      --loops,*) loops=$argument ;;
-      *,--loops=*) loops=${argument#--loops=} ;;
+      "$flag",*) value=$argument ;;
+      *,"$flag"=*) value=${argument#*=} ;;
     esac
     previous=$argument
   done
-  case $loops in '' | 0* | *[!0-9]* | ?????*) loops=$(($(nproc 2>/dev/null || echo 2) / 2)) ;; esac
+}
+
+# The same for a setting with a numeric value, where $2 is from the environment, and the file `config` comes last.
+# A pipe is left for the node to read.
+read_setting() {
+  read_flag "$@"
+  if [ -z "$value" ] && [ -f "$config" ] && [ -r "$config" ]; then
+    value=$(LC_ALL=C tr -d '\000\357\273\277\376\377" \t\r'"'" <"$config" | LC_ALL=C tr '[:upper:]_' '[:lower:]-' |
+      LC_ALL=C sed -n -e 's/^--//' -e 's/^starling-//' -e "s/^$1=\([0-9.m]*\).*/\1/p" | tail -n 1)
+  fi
+}
+
+# Sets `loops_young_mb` for a node with the arguments from $2 on; $1 is the root of the file system. All loops stand still
+# during a collection, whose length depends on what survives, so each gets 32 MiB of its own. The default is a loop for two
+# cores, as in ProcessSettings.
+choose_young() {
+  cores=$(nproc 2>/dev/null || echo 2)
+  each_cgroup "$1" apply_cpu_quota cpu
+  shift
+  read_flag config "${STARLING_CONFIG:-}" "$@"
+  config=$value
+  read_setting cpu-request "${STARLING_CPU_REQUEST:-}" "$@"
+  case $value in
+    *[1-9]*)
+      case $value in
+        *[0-9][0-9][0-9][0-9]m) requested=${value%???m} ;;
+        *m) requested=0 ;;
+        *) requested=${value%.*} ;;
+      esac
+      is_count "$requested" || requested=1
+      cores=$((requested < cores ? requested : cores))
+      ;;
+  esac
+  read_setting loops "${STARLING_LOOPS:-}" "$@"
+  if is_count "$value"; then loops=$value; else loops=$((cores / 2)); fi
   loops_young_mb=$((32 * loops < heap_mb / 4 ? 32 * loops : heap_mb / 4))
   [ "$loops_young_mb" -ge 32 ] || loops_young_mb=32
+}
+
+# Sets `collector`, and adds it to `options`. The JVM refuses to start with two, and reads three variables by itself, in
+# which a platform may name one. STARLING_JAVA_OPTS wins over those that the JVM reads before its command line.
+choose_collector() {
+  collector=Serial named=
+  for given in "${JAVA_TOOL_OPTIONS:-}" "${JDK_JAVA_OPTIONS:-}" "${STARLING_JAVA_OPTS:-}" "${_JAVA_OPTIONS:-}"; do
+    for candidate in Serial Parallel G1 Z Shenandoah Epsilon; do
+      case $given in *-XX:+Use"$candidate"GC*) collector=$candidate named="$named $candidate" ;; esac
+    done
+  done
+  for candidate in $named; do
+    [ "$candidate" = "$collector" ] || options="$options -XX:-Use${candidate}GC"
+  done
+  options="$options -XX:+Use${collector}GC"
 }
 
 # shellcheck disable=SC2034 # the caller reads runs_nodes
@@ -147,10 +218,7 @@ choose_jvm_options() {
   options="-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
     -Xms64m -XX:NewSize=32m -Xmx${heap_mb}m -Xss512k -XX:TrimNativeHeapInterval=2000 -XX:MetaspaceSize=128m -XX:+ExitOnOutOfMemoryError"
   if [ "$jdk_feature" -ge 25 ]; then options="$options -XX:+UseCompactObjectHeaders"; fi
-  case ${STARLING_JAVA_OPTS:-} in
-    *-XX:+Use*GC*) ;;
-    *) options="$options -XX:+UseSerialGC" ;;
-  esac
+  choose_collector
 
   # Heap and code in large pages, where the kernel gives them to those who ask.
   if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then
@@ -187,12 +255,12 @@ choose_jvm_options() {
       case ${1:-},${STARLING_JAVA_OPTS:-} in
         node,*-Xm[xsn]* | node,*NewSize*) ;;
         node,*)
-          choose_young "$@"
+          choose_young '' "$@"
           options="$options -XX:NewSize=${loops_young_mb}m -Xms$((loops_young_mb + 32))m"
           [ "$young_mb" -ge "$loops_young_mb" ] || young_mb=$loops_young_mb
           ;;
       esac
-      case $options in *UseSerialGC*) options="$options -XX:MaxNewSize=${young_mb}m" ;; esac
+      if [ "$collector" = Serial ]; then options="$options -XX:MaxNewSize=${young_mb}m"; fi
       runs_nodes=true
       ;;
   esac

@@ -1,6 +1,7 @@
 package io.starling.chaos.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,10 +54,74 @@ final class HeapChoiceTest {
   })
   void theYoungGenerationGrowsWithTheLoops(String heap, String arguments, String young)
       throws Exception {
+    assertEquals(young, young("heap_mb=" + heap, arguments));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ":, '', 512",
+    "STARLING_CPU_REQUEST=1000m, '', 32",
+    "STARLING_CPU_REQUEST=250m, '', 32",
+    "STARLING_CPU_REQUEST=0.5, '', 32",
+    "STARLING_CPU_REQUEST=12500m, '', 192",
+    "STARLING_CPU_REQUEST=0m, '', 512",
+    "STARLING_CPU_REQUEST=1, --cpu-request 8.5, 128",
+    "STARLING_CPU_REQUEST=1, --loops=2, 64",
+    "STARLING_CONFIG=node.conf, '', 96",
+    "STARLING_CPU_REQUEST=4, --config node.conf, 64"
+  })
+  void theDefaultNumberOfLoopsFollowsTheCpuRequest(String setUp, String arguments, String young)
+      throws Exception {
+    write("node.conf", "# loops = 9\r\nSTARLING_CPU_REQUEST = \"6\" # cores\r");
+    assertEquals(young, young(setUp, arguments));
+  }
+
+  @Test
+  void theDefaultNumberOfLoopsFollowsTheCpuQuota() throws Exception {
+    write("proc/self/cgroup", "4:cpu,cpuacct:/pod\n0::/pod/node");
+    write("sys/fs/cgroup/pod/node/cpu.max", "max 100000");
+    write("sys/fs/cgroup/pod/cpu.max", "750000 100000");
+    assertEquals("128", young(":", ""));
+    write("sys/fs/cgroup/cpu/cpu.cfs_quota_us", "400000");
+    write("sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000");
+    assertEquals("64", young(":", ""));
+  }
+
+  @Test
+  void followsTheSoftLimitOfAnAncestor() throws Exception {
+    write("proc/self/cgroup", "0::/slice/node");
+    write("sys/fs/cgroup/slice/node/memory.max", "4294967296");
+    write("sys/fs/cgroup/slice/memory.high", "2147483648");
+    assertEquals("1024", heap(root));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "JAVA_TOOL_OPTIONS=-XX:+UseG1GC, G1",
+    "JDK_JAVA_OPTIONS=-XX:+UseParallelGC, Parallel",
+    "_JAVA_OPTIONS=-XX:+UseG1GC, G1",
+    "JAVA_TOOL_OPTIONS=-XX:+UseG1GC STARLING_JAVA_OPTS=-XX:+UseParallelGC, Parallel",
+    "STARLING_JAVA_OPTS=\"-XX:+UseContainerSupport -XX:+DisableExplicitGC\", Serial"
+  })
+  void theJvmStartsWithTheCollectorThatTheEnvironmentNames(String variables, String collector)
+      throws Exception {
+    String start =
+        "export %s; jdk_feature=21; choose_jvm_options node; '%s/bin/java' $options ${STARLING_JAVA_OPTS:-} -Xlog:gc -version"
+            .formatted(variables, System.getProperty("java.home"));
+    String output = launcher(start);
+    assertTrue(output.contains("Using " + collector), output);
+  }
+
+  /** In MiB, on a machine with 64 processors. */
+  private String young(String setUp, String arguments) throws Exception {
+    return launcher(
+        "nproc() { echo 64; }; heap_mb=2048; %s; choose_young . node %s; echo $loops_young_mb"
+            .formatted(setUp, arguments));
+  }
+
+  private String launcher(String commands) throws Exception {
     String script = Path.of("../.mvn/find-jdk.sh").toAbsolutePath().toString();
-    String command = ". \"$0\"; heap_mb=$1; choose_young node $2; echo $loops_young_mb";
-    List<String> words = List.of("sh", "-euc", command, script, heap, arguments);
-    assertEquals(young, Child.start(root, words).result());
+    return Child.start(root, List.of("sh", "-euc", ". \"$0\"; " + commands, script)).result();
   }
 
   private void write(String file, String text) throws IOException {

@@ -1,6 +1,5 @@
 package io.starling.node.controlloop;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.starling.forecast.history.LoadHistory;
 import io.starling.forecast.history.NodeQuantity;
 import io.starling.forecast.history.Resolution;
@@ -13,6 +12,7 @@ import io.starling.node.control.health.HealthMeter;
 import io.starling.node.control.health.HealthMeter.Levels;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.history.NodeReading;
+import io.starling.node.kernel.MemoryQuota;
 import io.starling.node.load.CpuCapacity;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.MachineReading;
@@ -44,8 +44,6 @@ final class NodeSensors {
           .filter(collector -> !collector.getName().endsWith("Cycles"))
           .toList();
 
-  private final OperatingSystemMXBean system =
-      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   private final KernelFigures kernel = new KernelFigures(Path.of("/"));
   private final HealthMeter meter = new HealthMeter(kernel.processors());
   private final NodeParts node;
@@ -54,7 +52,7 @@ final class NodeSensors {
   private final DiskTrafficSensor diskTraffic;
   private volatile CpuCapacity cpu;
   private double cores = MachineResources.cores();
-  private long memoryLimitBytes = system.getTotalMemorySize();
+  private long memoryLimitBytes = MemoryQuota.bytes();
   private long limitsReadAtNanos = System.nanoTime();
   private List<LoopMeasure> sampled = List.of();
   private long previousCommands;
@@ -105,7 +103,7 @@ final class NodeSensors {
         || now.monotonicNanos() - limitsReadAtNanos >= LIMITS_INTERVAL_NANOS) {
       limitsReadAtNanos = now.monotonicNanos();
       cores = MachineResources.cores();
-      memoryLimitBytes = system.getTotalMemorySize();
+      memoryLimitBytes = MemoryQuota.bytes();
     }
     previousCommands = commands;
     cpu = cpuCapacity(node, cores);

@@ -1,7 +1,6 @@
 package io.starling.node.heap;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
+import io.starling.node.kernel.MemoryQuota;
 import java.util.Optional;
 
 /**
@@ -17,9 +16,7 @@ public record HeapSize(long heapBytes, long memoryBytes) {
   private static final long BYTES_MIN = 64L << 20;
 
   public static HeapSize ofProcess() {
-    return new HeapSize(
-        Runtime.getRuntime().maxMemory(),
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
+    return new HeapSize(Runtime.getRuntime().maxMemory(), MemoryQuota.bytes());
   }
 
   public long usableBytes() {

@@ -1,8 +1,9 @@
 package io.starling.node.platform;
 
-import static io.starling.node.platform.KernelFiles.V2_GROUP;
-import static io.starling.node.platform.KernelFiles.read;
+import static io.starling.node.kernel.KernelFiles.V2_GROUP;
+import static io.starling.node.kernel.KernelFiles.read;
 
+import io.starling.node.kernel.KernelFiles;
 import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.regex.Matcher;

@@ -1,5 +1,6 @@
 package io.starling.node.platform;
 
+import io.starling.node.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.starling.node.platform;
 
+import io.starling.node.kernel.KernelFiles;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,7 @@
 package io.starling.node.platform;
 
 import io.starling.node.history.WaitedNanos;
+import io.starling.node.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

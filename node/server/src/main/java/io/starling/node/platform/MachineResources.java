@@ -1,10 +1,9 @@
 package io.starling.node.platform;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.starling.gossip.status.Resources;
+import io.starling.node.kernel.MemoryQuota;
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +24,9 @@ public final class MachineResources {
    * @param disk the data directory; a {@code FileStore} cannot be looked up without /proc
    */
   public static Resources resources(File disk) {
-    OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     return new Resources(
         cores(),
-        system.getTotalMemorySize(),
+        MemoryQuota.bytes(),
         disk.getTotalSpace(),
         2 * megabits() * BYTES_OF_A_MEGABIT,
         DiskBandwidth.of(disk.toPath()));

@@ -1,5 +1,6 @@
 package io.starling.node.platform;
 
+import io.starling.node.kernel.KernelFiles;
 import java.nio.file.Path;
 
 /** What the kernel says of its page cache, in bytes. */

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.node.controlloop.NodeParts;
+import io.starling.node.kernel.MemoryQuota;
 import io.starling.node.platform.IdleTime;
 import io.starling.node.platform.MachineResources;
 import io.starling.node.platform.ResidentMemory;
@@ -79,7 +80,7 @@ final class RehearsalHost implements Rehearsal.Host {
   private Spare spare() {
     Runtime heap = Runtime.getRuntime();
     return new Spare(
-        system.getTotalMemorySize() - ResidentMemory.read().bytes(),
+        MemoryQuota.bytes() - ResidentMemory.read().bytes(),
         heap.maxMemory() - heap.totalMemory() + heap.freeMemory(),
         parts.disk().freeBytes());
   }

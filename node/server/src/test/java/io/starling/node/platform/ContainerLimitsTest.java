@@ -2,6 +2,7 @@ package io.starling.node.platform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.starling.node.kernel.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.starling.node.platform;
+package io.starling.node.kernel;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,16 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads files under /proc and /sys, which many systems lack. */
-final class KernelFiles {
+public final class KernelFiles {
   /** Finds the process's cgroup v2 path in /proc/self/cgroup. */
-  static final Pattern V2_GROUP = Pattern.compile("(?m)^0::/(.*)$");
+  public static final Pattern V2_GROUP = Pattern.compile("(?m)^0::/(.*)$");
 
   private static final Pattern KILOBYTES = Pattern.compile("[ \\t]+(\\d{1,15}) kB");
 
   private KernelFiles() {}
 
   /** The value of a line such as {@code VmRSS: 64 kB}, in bytes. */
-  static OptionalLong bytes(String text, String field) {
+  public static OptionalLong bytes(String text, String field) {
     String label = field + ":";
     int line = text.startsWith(label) ? 0 : text.indexOf("\n" + label) + 1;
     if (!text.startsWith(label, line)) {
@@ -32,7 +32,7 @@ final class KernelFiles {
   }
 
   /** The stripped content; empty if the file cannot be read. */
-  static String read(Path file) {
+  public static String read(Path file) {
     try {
       return Files.readString(file).strip();
     } catch (IOException absent) {
@@ -44,7 +44,7 @@ final class KernelFiles {
    * The process's cgroup and its ancestors, which limit it too. A container may see its own group
    * at the mount point.
    */
-  static List<Path> cgroups(Path mount, Matcher own) {
+  public static List<Path> cgroups(Path mount, Matcher own) {
     Path group = own.find() ? mount.resolve(own.group(1)).normalize() : mount;
     List<Path> groups = new ArrayList<>();
     for (; group != null && group.startsWith(mount); group = group.getParent()) {
