@@ -93,7 +93,7 @@ public final class ConnectionOptions {
 
   private @Nullable String password() throws CommandFailedException {
     try {
-      String text = passwordFile == null ? password : Secret.read(passwordFile).text();
+      String text = passwordFile == null ? password : Secret.load(passwordFile).text();
       return text == null || text.isEmpty() ? null : text;
     } catch (InputException e) {
       throw new CommandFailedException("--password-file " + e.getMessage());

@@ -2,15 +2,20 @@ package io.starling.node.cli;
 
 import io.starling.node.input.InputException;
 import io.starling.node.settings.Secret;
+import io.starling.node.settings.SecuritySettings;
 import io.starling.node.settings.Setting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /** {@code --secret-file}: what lets an operator change something on another machine. */
 public final class SecretOption {
+  private static final Logger LOG = LoggerFactory.getLogger(SecretOption.class);
+
   @Option(
       names = "--secret-file",
       paramLabel = "FILE",
@@ -20,12 +25,14 @@ public final class SecretOption {
   /** Read once: the file may be a pipe. */
   private @Nullable Secret secret;
 
+  private String lastFailure = "";
+
   /** The secret; null if none was given. */
   public @Nullable String text() throws CommandFailedException {
     Path chosen = file == null ? fromEnvironment() : file;
     if (secret == null && chosen != null) {
       try {
-        secret = Secret.read(chosen);
+        secret = Secret.load(chosen);
       } catch (InputException e) {
         String origin = file == null ? Setting.SECRET_FILE.variable() : "--secret-file";
         throw new CommandFailedException(origin + " " + e.getMessage());
@@ -36,7 +43,7 @@ public final class SecretOption {
 
   /**
    * For a command that keeps running: follows the file, and keeps its last value if it is
-   * unreadable.
+   * unreadable or doubtful.
    */
   public Supplier<@Nullable String> following() throws CommandFailedException {
     String unused = text();
@@ -47,12 +54,25 @@ public final class SecretOption {
   }
 
   private synchronized @Nullable String reread(@Nullable Path regular) {
-    try {
-      Secret read = regular == null ? null : Secret.read(regular);
-      secret = read == null || read.text().isEmpty() ? secret : read;
-    } catch (InputException beingReplaced) {
-      // The nodes accept the previous secret for a while.
+    String loaded = secret == null ? null : secret.text();
+    if (regular == null) {
+      return loaded;
     }
+    String failure;
+    try {
+      Secret read = Secret.read(regular);
+      failure =
+          read.objectionToReplacing(
+                  loaded == null ? "" : loaded, SecuritySettings.SECRET_LENGTH_MIN)
+              .orElse("");
+      secret = failure.isEmpty() ? read : secret;
+    } catch (InputException e) {
+      failure = String.valueOf(e.getMessage());
+    }
+    if (!failure.isEmpty() && !failure.equals(lastFailure)) {
+      LOG.warn("Cannot reload {}, keeping the loaded secret: {}", regular, failure);
+    }
+    lastFailure = failure;
     return secret == null ? null : secret.text();
   }
 

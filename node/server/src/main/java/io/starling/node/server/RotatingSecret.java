@@ -2,12 +2,12 @@ package io.starling.node.server;
 
 import io.starling.node.input.InputException;
 import io.starling.node.settings.Secret;
-import io.starling.node.settings.SecuritySettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,23 +111,30 @@ final class RotatingSecret {
     String failure;
     try {
       Secret read = Secret.read(file);
-      int length = read.text().length();
-      if (length >= lengthMin && length <= SecuritySettings.LENGTH_MAX) {
+      List<String> loaded = current();
+      Optional<String> objection =
+          read.objectionToReplacing(loaded.isEmpty() ? "" : loaded.getFirst(), lengthMin);
+      if (objection.isEmpty()) {
         lastFailure = "";
         return read;
       }
-      if (read.legacy() != null && current().contains(read.legacy())) {
+      if (read.doubt() == null && read.legacy() != null && loaded.contains(read.legacy())) {
         return null;
       }
-      failure =
-          "it must have %d to %d characters".formatted(lengthMin, SecuritySettings.LENGTH_MAX);
+      failure = objection.get();
     } catch (InputException e) {
       failure = String.valueOf(e.getMessage());
     }
-    if (!failure.equals(lastFailure)) {
-      LOG.warn("Cannot reload {}, keeping the loaded {}: {}", file, what, failure);
+    // Every edit gets its own warning.
+    String occurrence = file.toFile().lastModified() + " " + failure;
+    if (!occurrence.equals(lastFailure)) {
+      LOG.warn(
+          "Cannot reload {}, keeping the loaded {}: {}. Correct the file before the next start.",
+          file,
+          what,
+          failure);
     }
-    lastFailure = failure;
+    lastFailure = occurrence;
     return null;
   }
 }

@@ -93,7 +93,7 @@ final class SecurityReader {
 
   private static Secret firstLine(Setting setting, Path file) {
     try {
-      Secret secret = Secret.read(file);
+      Secret secret = Secret.load(file);
       if (secret.text().isEmpty() && secret.legacy() == null) {
         throw new InvalidSettingException(
             setting, file + " is empty: put the secret on its first line");

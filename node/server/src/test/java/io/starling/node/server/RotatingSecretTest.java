@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RotatingSecretTest {
 
@@ -56,5 +58,37 @@ class RotatingSecretTest {
     write("first");
     assertEquals(List.of("first", "mistake"), settled(secret, 1));
     assertEquals(List.of("first"), settled(secret, 2 * HOUR));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "the-first\nsecond",
+        "second\r\nthe-first",
+        "second\rthe-first",
+        "#production\nthe-first",
+        "# production",
+        "the-first # production",
+        "sec\0\0\0",
+        "the-\u200Bfirst",
+        "the-f",
+        " \r\n"
+      })
+  void aDoubtfulFileChangesNothingUntilItIsCorrected(String text) throws IOException {
+    RotatingSecret secret =
+        new RotatingSecret("password", "the-first", null, write("the-first"), 1);
+    write(text);
+    assertEquals(List.of("the-first"), settled(secret, 0));
+    assertEquals(List.of("the-first"), settled(secret, 2 * HOUR));
+    write("second");
+    assertEquals(List.of("second", "the-first"), settled(secret, 2 * HOUR));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"#se#cond", "\n\n#se#cond\n", "\uFEFF#se#cond\r", " #se#cond\t\r\n \r"})
+  void whatEditorsAddAroundAValueIsIgnored(String text) throws IOException {
+    RotatingSecret secret = new RotatingSecret("password", "first", null, write("first"), 1);
+    write(text);
+    assertEquals(List.of("#se#cond", "first"), settled(secret, 0));
   }
 }

@@ -64,6 +64,16 @@ class SavedSettingsTest {
   }
 
   @Test
+  void aDoubtfulFileStillStartsANodeWithItsFirstLine() throws IOException {
+    Path file = file("\n# first\nsecond\n", "UTF-8");
+    assertEquals("# first", security("password-file = " + file).password());
+    assertEquals(
+        "the file has 2 non-blank lines, and can hold neither comments nor a second value",
+        Secret.read(file).doubt());
+    assertNull(Secret.read(file("\ncorrect horse battery\r\n\r\n", "UTF-8")).doubt());
+  }
+
+  @Test
   void removesQuotesAndRemembersTheOldReading() {
     SecuritySettings read = security("password = \"a b\" # \"comment\"");
     assertEquals("a b", read.password());

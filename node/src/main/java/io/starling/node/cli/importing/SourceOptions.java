@@ -127,7 +127,7 @@ final class SourceOptions {
 
   private static String read(String option, Path file) throws CommandFailedException {
     try {
-      return Secret.read(file).text();
+      return Secret.load(file).text();
     } catch (InputException e) {
       throw new CommandFailedException(option + " " + e.getMessage());
     }

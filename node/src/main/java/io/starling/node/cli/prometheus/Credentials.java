@@ -43,7 +43,7 @@ final class Credentials {
 
   private static String read(String option, Path file) throws CommandFailedException {
     try {
-      String text = Secret.read(file).text();
+      String text = Secret.load(file).text();
       if (text.isEmpty()) {
         throw new InputException(file, "the file is empty");
       }
