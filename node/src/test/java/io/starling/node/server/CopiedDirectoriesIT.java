@@ -1,13 +1,14 @@
 package io.starling.node.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.admin.StatusReport;
+import io.starling.node.server.ClusterFork.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,12 +71,16 @@ final class CopiedDirectoriesIT {
   void forkedCopiesAreAClusterOfTheirOwn() throws Exception {
     RealNode production = startThree("");
     set(production, "shared");
-    assertThrows(StartRefusedException.class, () -> ClusterFork.fork(data.resolve("1"), "staging"));
+    assertThrows(
+        StartRefusedException.class, () -> ClusterFork.fork(data.resolve("1"), "staging", false));
     List.copyOf(nodes).forEach(RealNode::close);
     for (String name : NAMES) {
       copy(name, "staging" + name);
-      assertTrue(ClusterFork.fork(data.resolve("staging" + name), "staging").changed());
-      assertFalse(ClusterFork.fork(data.resolve("staging" + name), "staging").changed());
+      assertInstanceOf(
+          Result.Forked.class, ClusterFork.fork(data.resolve("staging" + name), "staging", false));
+      assertInstanceOf(
+          Result.Unchanged.class,
+          ClusterFork.fork(data.resolve("staging" + name), "staging", false));
     }
 
     // All at new ports.

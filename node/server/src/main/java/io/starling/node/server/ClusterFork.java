@@ -9,6 +9,8 @@ import io.starling.node.disk.RecordedSegments;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.directory.BootId;
 import io.starling.storage.directory.DataDirectory;
+import io.starling.storage.directory.DirectoryPermissions;
+import io.starling.storage.directory.DurableFiles;
 import io.starling.storage.id.ClusterId;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
@@ -19,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -28,53 +31,81 @@ import java.util.UUID;
 public final class ClusterFork {
   private static final String NAME = "fork-name";
 
-  /**
-   * @param changed false if the directory had been forked under this name before
-   */
-  public record Result(ClusterId cluster, boolean changed) {}
+  /** Holds the name of the fork that found the directory without a cluster. */
+  private static final String EMPTY_AT_FORK = "empty-at-fork";
+
+  /** What a fork did to a directory. */
+  public sealed interface Result {
+    /** It belongs to a new cluster now. */
+    record Forked(ClusterId cluster) implements Result {}
+
+    /** It was forked under this name before, or was empty then. */
+    record Unchanged(ClusterId cluster) implements Result {}
+
+    /** It belongs to no cluster. The one that it joins or founds will count as this fork. */
+    record Empty() implements Result {}
+  }
 
   private ClusterFork() {}
 
   /**
    * Safe to repeat, also after an interruption.
    *
+   * @param allowsEmpty whether the directory may be missing or of no cluster
    * @throws StartRefusedException if the directory is in use, unusable or of no cluster
    */
-  public static Result fork(Path path, String name) throws StartRefusedException {
+  public static Result fork(Path path, String name, boolean allowsEmpty)
+      throws StartRefusedException {
     try {
-      return rewrite(path, name);
+      Optional<Result> result =
+          Files.exists(path.resolve("identity")) ? rewrite(path, name) : Optional.empty();
+      if (result.isPresent()) {
+        return result.get();
+      }
+      if (!allowsEmpty) {
+        throw new StartRefusedException(
+            path
+                + (Files.exists(path.resolve("identity"))
+                    ? " belongs to no cluster yet"
+                    : " is not the data directory of a node"));
+      }
+      // Without this, the next run would fork the node away from the cluster that it has joined.
+      DirectoryPermissions.create(path);
+      DurableFiles.write(path.resolve(EMPTY_AT_FORK), name);
+      return new Result.Empty();
     } catch (IOException | RuntimeException e) {
       throw StartFailures.refusal(e);
     }
   }
 
-  private static Result rewrite(Path path, String name) throws IOException, StartRefusedException {
-    if (!Files.exists(path.resolve("identity"))) {
-      throw new StartRefusedException(path + " is not the data directory of a node");
-    }
+  /** Empty if the directory belongs to no cluster. */
+  private static Optional<Result> rewrite(Path path, String name) throws IOException {
     try (DataDirectory directory =
             DataDirectory.open(path, new NodeId(0, 0), BootId.ofThisMachine());
         FileMetadataStore metadata = FileMetadataStore.open(directory.metadata())) {
       byte[] facts = metadata.get(Bootstrap.FACTS);
       if (facts == null) {
-        throw new StartRefusedException(path + " belongs to no cluster yet");
+        return Optional.empty();
       }
       ClusterMetadata old = ClusterMetadata.decode(ByteBuffer.wrap(facts));
-      Result result = new Result(old.id(), false);
-      if (!Arrays.equals(metadata.get(NAME), receipt(old.id(), name))) {
-        result = new Result(derive(old.id(), name), true);
-        forgetOriginal(metadata, directory.featureLevel());
-        // A sync may store any part of its records, and the new id is what ends a repetition.
-        long unused = metadata.put(NAME, receipt(result.cluster(), name));
-        metadata.sync();
-        ClusterMetadata forked =
-            new ClusterMetadata(
-                result.cluster(), old.layout(), old.lease(), old.replicas(), old.levels());
-        unused = metadata.put(Bootstrap.FACTS, forked.encode());
-        metadata.sync();
+      Path emptyAtFork = path.resolve(EMPTY_AT_FORK);
+      if (Arrays.equals(metadata.get(NAME), receipt(old.id(), name))
+          || (Files.exists(emptyAtFork) && Files.readString(emptyAtFork).equals(name))) {
+        return Optional.of(new Result.Unchanged(old.id()));
       }
+      ClusterId id = derive(old.id(), name);
+      forgetOriginal(metadata, directory.featureLevel());
+      // A sync may store any part of its records, and the new id is what ends a repetition.
+      long unused = metadata.put(NAME, receipt(id, name));
+      metadata.sync();
+      Files.deleteIfExists(emptyAtFork);
       Files.deleteIfExists(ExclusionMarker.CLONED.path(path));
-      return result;
+      DurableFiles.forceNames(path);
+      ClusterMetadata forked =
+          new ClusterMetadata(id, old.layout(), old.lease(), old.replicas(), old.levels());
+      unused = metadata.put(Bootstrap.FACTS, forked.encode());
+      metadata.sync();
+      return Optional.of(new Result.Forked(id));
     }
   }
 

@@ -2,6 +2,7 @@ package io.starling.node.cli.operate;
 
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.server.ClusterFork;
+import io.starling.node.server.ClusterFork.Result;
 import io.starling.node.server.StartRefusedException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,12 @@ public final class ForkCommand implements Callable<Integer> {
       description = "Tells this fork from others of the same cluster.")
   private String name = "";
 
+  @Option(
+      names = "--allow-empty",
+      description =
+          "Accept a new node's missing or empty directory, and never fork it under this name. For running before every start.")
+  private boolean allowsEmpty;
+
   @Parameters(arity = "1..*", paramLabel = "DIR", description = "Copied data directories.")
   private List<Path> directories = List.of();
 
@@ -45,12 +52,14 @@ public final class ForkCommand implements Callable<Integer> {
   public Integer call() throws CommandFailedException {
     for (Path directory : directories) {
       try {
-        ClusterFork.Result result = ClusterFork.fork(directory, name);
-        spec.commandLine()
-            .getOut()
-            .printf(
-                "%s %s belongs to cluster %s%n",
-                directory, result.changed() ? "now" : "already", result.cluster());
+        String outcome =
+            switch (ClusterFork.fork(directory, name, allowsEmpty)) {
+              case Result.Forked forked -> "now belongs to cluster " + forked.cluster();
+              case Result.Unchanged same -> "already belongs to cluster " + same.cluster();
+              case Result.Empty empty ->
+                  "belongs to no cluster yet, and this name will not fork it later";
+            };
+        spec.commandLine().getOut().printf("%s %s%n", directory, outcome);
       } catch (StartRefusedException e) {
         throw new CommandFailedException(String.valueOf(e.getMessage()));
       }
