@@ -153,6 +153,8 @@ spec:
               value: always
             - name: STARLING_ADMIN_HOSTS
               value: starling-admin,starling-admin.$(POD_NAMESPACE).svc,starling-peers,starling-peers.$(POD_NAMESPACE).svc,$(POD_NAME).starling-peers,$(POD_NAME).starling-peers.$(POD_NAMESPACE).svc
+            - name: STARLING_KEEP_DRAIN
+              value: "no"
             - name: STARLING_MAINT_NOTIFICATIONS
               value: "returning"
             - name: STARLING_MAXMEMORY
@@ -203,21 +205,6 @@ spec:
                       "http${STARLING_ADMIN_CA:+s}://$admin/api/status" | sed 's/.*"nodeId":"\([0-9a-f]*\)".*/\1/')
                     # The command finds the secret and the authority in the environment.
                     starling drain "$id" --admin "$admin" --timeout 1360 && sleep 5
-            # A drain survives a restart, so a pod that returns to its volume cancels it.
-            postStart:
-              exec:
-                command:
-                  - sh
-                  - -c
-                  - |
-                    [ "${HOSTNAME##*-}" -ge 3 ] || exit 0
-                    admin=${STARLING_ADMIN:-127.0.0.1:${STARLING_ADMIN_PORT:-9379}}
-                    # The secret goes through a pipe, because command lines are visible to others.
-                    sed -n '/[^[:space:]]/{s/^[[:space:]]*/Authorization: Bearer /p;q;}' "$STARLING_SECRET_FILE" |
-                      curl -fsS -m 10 --noproxy '*' --retry 900 --retry-delay 2 --retry-all-errors \
-                        --connect-to ::127.0.0.1: ${STARLING_ADMIN_CA:+--cacert "$STARLING_ADMIN_CA"} \
-                        -H @- -H 'Content-Type: application/json' -d '{"undo":"true"}' \
-                        "http${STARLING_ADMIN_CA:+s}://$admin/api/drain"
           # Change the memory together with STARLING_MAXMEMORY.
           resources:
             limits:

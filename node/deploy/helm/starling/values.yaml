@@ -4,8 +4,19 @@
 image: localhost/starling:dev
 imagePullSecrets: []
 
-# The number of pods, at least 3. Unset, a new cluster has 3, and an upgrade keeps those that there are.
+# The name of the StatefulSet, the Secret and the clients' Service. If empty, the release's name. Set it in an umbrella chart.
+# It also names the volumes, so changing it later starts an empty cluster.
+fullnameOverride: ""
+
+# The labels that select the pods of a new release: `instance` (chart and release) or `name` (the name above alone).
+# With `auto` it is `instance`, but `name` under `helm template` and Argo CD, which cannot tell whether a release is new.
+selector: auto
+
+# The number of pods, at least 3. Scale with this value. Unset, a new cluster has 3, and an upgrade keeps those that there are.
 replicas: null
+
+# A name that turns copied volumes into a cluster of their own, as `starling fork` does. It can stay set. Use each name once.
+fork: ""
 
 # A Secret with the keys `secret` and `password`. If empty, the chart creates one, and keeps it on uninstall.
 # Set it with `helm template` and Argo CD: they cannot read the cluster, and would make new values each time.
@@ -17,6 +28,7 @@ maxmemory: 1gb
 resources:
   requests: {cpu: "1", memory: 4Gi}
   limits: {memory: 4Gi}
+# An upgrade cannot change these. It prints the commands that do.
 storage:
   size: 10Gi
   className: ""
@@ -36,6 +48,13 @@ zones:
 nodeSelector: {}
 tolerations: []
 podAnnotations: {}
+
+runAs:
+  user: 10001
+  group: 10001
+  fsGroup: 10001
+  # Leaves all three to the platform, as OpenShift's restricted-v2 requires.
+  assignedByPlatform: false
 
 sentinel:
   enabled: true

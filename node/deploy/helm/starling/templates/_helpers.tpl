@@ -1,10 +1,12 @@
-{{/* The release's name is that of the StatefulSet and of the clients' Service. */}}
-{{- define "starling.selector" -}}
-app.kubernetes.io/name: {{ .Release.Name }}
+{{/* After `helm upgrade --reuse-values`, values that an earlier chart lacked are absent, so each has a default here too. */}}
+
+{{/* The name of the StatefulSet and of the clients' Service, and the prefix of all other names. */}}
+{{- define "starling.name" -}}
+{{ .Values.fullnameOverride | default .Release.Name }}
 {{- end }}
 
 {{- define "starling.secretName" -}}
-{{ .Values.existingSecret | default .Release.Name }}
+{{ .Values.existingSecret | default (include "starling.name" .) }}
 {{- end }}
 
 {{/* The value of a variable. The kubelet would expand $(NAME) in it, and Helm reads numbers as floats. */}}
@@ -21,9 +23,12 @@ enableServiceLinks: false
 automountServiceAccountToken: false
 securityContext:
   runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
+  {{- $ids := .Values.runAs | default dict }}
+  {{- if not $ids.assignedByPlatform }}
+  runAsUser: {{ dig "user" 10001 $ids | int64 }}
+  runAsGroup: {{ dig "group" 10001 $ids | int64 }}
+  fsGroup: {{ dig "fsGroup" 10001 $ids | int64 }}
+  {{- end }}
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile:
     type: RuntimeDefault

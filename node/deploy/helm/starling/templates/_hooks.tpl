@@ -1,5 +1,5 @@
 {{/* With KEDA, the pods that it can remove drain before they stop. */}}
-{{- define "starling.drainHooks" -}}
+{{- define "starling.drainHook" -}}
 preStop:
   exec:
     command:
@@ -13,19 +13,4 @@ preStop:
           "http${STARLING_ADMIN_CA:+s}://$admin/api/status" | sed 's/.*"nodeId":"\([0-9a-f]*\)".*/\1/')
         # The command finds the secret and the authority in the environment.
         starling drain "$id" --admin "$admin" --timeout {{ sub 1660 .Values.stopTimeoutSeconds }} && sleep 5
-# A drain survives a restart, so a pod that returns to its volume cancels it.
-postStart:
-  exec:
-    command:
-      - sh
-      - -c
-      - |
-        [ "${HOSTNAME##*-}" -ge 3 ] || exit 0
-        admin=${STARLING_ADMIN:-127.0.0.1:${STARLING_ADMIN_PORT:-9379}}
-        # The secret goes through a pipe, because command lines are visible to others.
-        sed -n '/[^[:space:]]/{s/^[[:space:]]*/Authorization: Bearer /p;q;}' "$STARLING_SECRET_FILE" |
-          curl -fsS -m 10 --noproxy '*' --retry 900 --retry-delay 2 --retry-all-errors \
-            --connect-to ::127.0.0.1: ${STARLING_ADMIN_CA:+--cacert "$STARLING_ADMIN_CA"} \
-            -H @- -H 'Content-Type: application/json' -d '{"undo":"true"}' \
-            "http${STARLING_ADMIN_CA:+s}://$admin/api/drain"
 {{- end }}

@@ -1,5 +1,5 @@
 {{- if .Values.backup.enabled }}
-{{- $name := .Release.Name }}
+{{- $name := include "starling.name" . }}
 {{- $tls := .Values.tls.existingSecret }}
 {{- $backup := .Values.backup -}}
 apiVersion: batch/v1

@@ -1,5 +1,5 @@
 {{- if .Values.keda.enabled }}
-{{- $name := .Release.Name }}
+{{- $name := include "starling.name" . }}
 {{- $tls := .Values.tls.existingSecret -}}
 apiVersion: v1
 kind: Service

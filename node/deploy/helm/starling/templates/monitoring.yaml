@@ -1,9 +1,10 @@
 {{- if .Values.monitoring.enabled }}
-{{- $job := printf "starling-%s-%s" .Release.Namespace .Release.Name -}}
+{{- $name := include "starling.name" . }}
+{{- $job := printf "starling-%s-%s" .Release.Namespace $name -}}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ $name }}
   labels: {{ toJson .Values.monitoring.labels }}
 spec:
   selector:
@@ -15,7 +16,7 @@ spec:
       {{- with .Values.tls.existingSecret }}
       scheme: https
       tlsConfig:
-        serverName: {{ $.Release.Name }}-admin.{{ $.Release.Namespace }}.svc
+        serverName: {{ $name }}-admin.{{ $.Release.Namespace }}.svc
         ca:
           secret: {name: {{ quote . }}, key: ca.crt}
       {{- end }}
@@ -27,7 +28,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ $name }}
   labels: {{ toJson .Values.monitoring.labels }}
 spec:
   {{- .Files.Get "files/alerts.yml" | trim | nindent 2 }}

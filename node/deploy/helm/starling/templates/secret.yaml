@@ -1,13 +1,19 @@
-{{- if not .Values.existingSecret }}
-{{- $live := (lookup "v1" "Secret" .Release.Namespace .Release.Name).data | default dict }}
+{{- $name := include "starling.name" . }}
+{{- /*
+A hook, so that no revision holds the values and a rollback cannot undo a rotation. It also outlives the release, like the volumes.
+The chart of 0.4.0 had the Secret in its manifest, with a resource policy that keeps Helm from deleting it.
+*/}}
+{{- if not (or .Values.existingSecret (lookup "v1" "Secret" .Release.Namespace $name)) }}
 apiVersion: v1
 kind: Secret
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ $name }}
   annotations:
-    # The volumes outlive the release, and the clients' password should too.
+    helm.sh/hook: pre-install,pre-upgrade
+    # The default policy would delete an existing Secret first.
+    helm.sh/hook-delete-policy: hook-failed
     helm.sh/resource-policy: keep
 data:
-  secret: {{ $live.secret | default (randAlphaNum 43 | b64enc) | quote }}
-  password: {{ $live.password | default (randAlphaNum 32 | b64enc) | quote }}
+  secret: {{ randAlphaNum 43 | b64enc | quote }}
+  password: {{ randAlphaNum 32 | b64enc | quote }}
 {{- end }}

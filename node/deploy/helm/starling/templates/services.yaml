@@ -1,7 +1,8 @@
+{{- $name := include "starling.name" . -}}
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-peers
+  name: {{ $name }}-peers
 spec:
   clusterIP: None
   # Nodes must resolve each other before they can become ready.
@@ -16,7 +17,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ $name }}
 spec:
   selector:
     {{- include "starling.selector" . | nindent 4 }}
@@ -28,7 +29,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-sentinel
+  name: {{ $name }}-sentinel
 spec:
   selector:
     {{- include "starling.selector" . | nindent 4 }}
@@ -39,7 +40,7 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ $name }}
 spec:
   # In a cluster of any size, two pods may hold two of a segment's three copies.
   maxUnavailable: 1

@@ -1,12 +1,21 @@
-{{- $name := .Release.Name }}
+{{- $name := include "starling.name" . }}
 {{- $tls := .Values.tls.existingSecret }}
 {{- $scheme := ternary "HTTP" "HTTPS" (empty $tls) }}
 {{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- if and .Values.keda.enabled .Values.replicas }}
 {{- fail "KEDA sets the number of pods: unset replicas, and use keda.minReplicas" }}
 {{- end }}
+{{- $fork := .Values.fork | default "" }}
+{{- $forks := and $fork (ne $fork (dig "spec" "template" "metadata" "annotations" "starling/fork" "" $live)) }}
+{{- $pods := 0 }}
+{{- if or $forks (not $live) }}
+{{- $pods = include "starling.livePods" . | atoi }}
+{{- end }}
+{{- if and $forks $pods (ne $fork (dig "metadata" "annotations" "starling/fork" "" (lookup "v1" "Pod" .Release.Namespace (print $name "-0")))) }}
+{{- fail (printf "fork would split a cluster whose pods exist: run `kubectl delete statefulset %s`, which keeps the volumes, and wait until the pods are gone" $name) }}
+{{- end }}
 {{- /* Taking the field out of a manifest resets it to 1, so a StatefulSet that has had it keeps it. */}}
-{{- $omitsReplicas := and .Values.keda.enabled (or (not $live) (dig "metadata" "annotations" "starling/replicas" "" $live)) -}}
+{{- $omitsReplicas := and .Values.keda.enabled (or (not (or $live $pods)) (dig "metadata" "annotations" "starling/replicas" "" $live)) -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -18,7 +27,7 @@ metadata:
 spec:
   serviceName: {{ $name }}-peers
   {{- if not $omitsReplicas }}
-  replicas: {{ .Values.replicas | default (dig "spec" "replicas" 3 $live) }}
+  replicas: {{ .Values.replicas | default (dig "spec" "replicas" (max 3 $pods) $live) }}
   {{- end }}
   # No pod becomes ready alone, at the first start or after all have stopped. Updates still go one pod at a time.
   podManagementPolicy: Parallel
@@ -32,7 +41,7 @@ spec:
     metadata:
       labels:
         {{- include "starling.selector" . | nindent 8 }}
-      {{- with .Values.podAnnotations }}
+      {{- with merge (ternary (dict "starling/fork" $fork) dict (ne $fork "")) (.Values.podAnnotations | default dict) }}
       annotations: {{ toJson . }}
       {{- end }}
     spec:
@@ -65,6 +74,19 @@ spec:
                   matchLabels:
                     {{- include "starling.selector" . | nindent 20 }}
           {{- end }}
+      {{- if $fork }}
+      initContainers:
+        - name: fork
+          image: {{ quote .Values.image }}
+          args: [fork, --allow-empty, {{ include "starling.text" (print "--name=" $fork) }}, {{ include "starling.text" (.Values.settings.data | default "/data/node") }}]
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          {{- include "starling.containerSecurity" . | nindent 10 }}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            - {name: shm, mountPath: /dev/shm}
+      {{- end }}
       containers:
         - name: starling
           image: {{ quote .Values.image }}
@@ -134,6 +156,10 @@ spec:
             {{- if .Values.sentinel.enabled }}
             {{- $own = merge $own (dict "sentinel-port" 26379 "replica-port" 6380 "sentinel-names" (join "," .Values.sentinel.names)) }}
             {{- end }}
+            {{- if .Values.keda.enabled }}
+            {{- /* A pod that returns to its volume has drained in its preStop hook. */}}
+            {{- $own = set $own "keep-drain" "no" }}
+            {{- end }}
             {{- range $setting, $value := merge (omit .Values.settings "admin-hosts") $own }}
             - name: STARLING_{{ $setting | upper | replace "-" "_" }}
               value: {{ include "starling.text" $value }}
@@ -166,7 +192,7 @@ spec:
             failureThreshold: 5
           lifecycle:
             {{- if .Values.keda.enabled }}
-            {{- include "starling.drainHooks" . | nindent 12 }}
+            {{- include "starling.drainHook" . | nindent 12 }}
             {{- else }}
             # Keeps serving until the Service has stopped sending new connections.
             preStop:
@@ -203,4 +229,4 @@ spec:
     - metadata:
         name: data
       spec:
-        {{- include "starling.claim" .Values.storage | nindent 8 }}
+        {{- include "starling.claim" (include "starling.storage" . | fromJson) | nindent 8 }}

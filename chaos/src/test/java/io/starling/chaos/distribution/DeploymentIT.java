@@ -141,13 +141,10 @@ final class DeploymentIT {
             .orElse(""));
     assertTheBackupJobKeepsTheNewestFiles(first);
 
-    // KEDA's hooks act from the fourth pod on.
+    // KEDA's hook acts from the fourth pod on.
     List<String> asFourth = List.of("env", "HOSTNAME=starling-3");
     Lifecycle hooks =
         Manifest.parse(read("node/deploy/keda/starling.yaml")).container().getLifecycle();
-    sandbox
-        .exec(first, Child.concat(asFourth, hooks.getPostStart().getExec().getCommand()))
-        .result();
     Child drain =
         sandbox.exec(first, Child.concat(asFourth, hooks.getPreStop().getExec().getCommand()));
     assertTrue(!drain.succeeds() && drain.output().contains("--force"), drain.output());

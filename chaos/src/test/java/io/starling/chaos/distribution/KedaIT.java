@@ -1,6 +1,7 @@
 package io.starling.chaos.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -15,6 +16,7 @@ import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.process.Poll;
+import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.process.StarlingNode;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.NodeHealth;
@@ -35,7 +37,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the trigger's request and the hooks of the KEDA example against two nodes, without KEDA. */
+/** Runs the trigger's request and the hook of the KEDA example against two nodes, without KEDA. */
 final class KedaIT {
   private static final Path EXAMPLE = Path.of("../node/deploy/keda/starling.yaml");
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -47,7 +49,7 @@ final class KedaIT {
   @TempDir private Path directory;
 
   @Test
-  void theTriggerReadsTheAdviceAndTheHooksDrainAndRestoreAPod() throws Exception {
+  void theTriggerReadsTheAdviceAndAPodIsDrainedUntilItRestarts() throws Exception {
     assumeTrue("1".equals(System.getenv("STARLING_THIRD_PARTY_TESTS")), "needs curl");
     Manifest manifest = Manifest.parse(Files.readString(EXAMPLE));
     Map<String, String> pod = manifest.environment(POD, "127.0.0.1");
@@ -60,7 +62,12 @@ final class KedaIT {
             OwnProgram.entry(),
             OwnProgram.jvmOptions(),
             SECRET,
-            List.of("--replicas=1", "--segments=4", "--warm-up=0s", "--admin-auth=always"),
+            List.of(
+                "--replicas=1",
+                "--segments=4",
+                "--warm-up=0s",
+                "--admin-auth=always",
+                "--keep-drain=" + pod.get(Setting.KEEP_DRAIN.variable())),
             OwnProgram.entry(),
             /* ownSessions= */ false);
     Path launcher =
@@ -86,7 +93,12 @@ final class KedaIT {
       assertThrows(SecretRefusedException.class, () -> node.act("drain", Map.of(), null));
       runHook(hooks.getPreStop(), node);
       assertEquals(NodeHealth.DRAINED, self(node).health());
-      runHook(hooks.getPostStart(), node);
+      // The kubelet would publish the pod's address only after such a hook.
+      assertNull(hooks.getPostStart());
+      ServerProcess drained = cluster.members().getFirst();
+      assertTrue(drained.terminate(TIMEOUT));
+      drained.start();
+      cluster.awaitReady(TIMEOUT);
       assertTrue(Poll.until(TIMEOUT, () -> self(node).health() == NodeHealth.ALIVE));
       checkTrigger(StarlingNode.admin(cluster.members().getLast().server()));
     }

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
@@ -100,6 +101,22 @@ class OperatorLifeTest {
         assertEquals(1, run(first, "drain", "00000000"), out::toString);
         assertTrue(out.toString().contains("0 running nodes match"), out::toString);
         assertEquals("v", client.get("k"));
+      }
+    }
+  }
+
+  @Test
+  void aStartWithoutKeepDrainCancelsTheDrainForGood() throws Exception {
+    try (RealNode first = RealNode.found(data.resolve("1"), Map.of(Setting.REPLICAS, "1"))) {
+      try (RealNode second = first.join(data.resolve("2"), QUICK)) {
+        first.await(report -> report.nodes().size() == 2);
+        second.await(StatusReport::ready);
+        assertEquals(0, run(first, "drain", idOf(second, first)), out::toString);
+      }
+      for (String keeps : List.of("no", "yes")) {
+        try (RealNode again = first.join(data.resolve("2"), Map.of(Setting.KEEP_DRAIN, keeps))) {
+          again.await(report -> report.ready() && seen(again, report).health() == NodeHealth.ALIVE);
+        }
       }
     }
   }

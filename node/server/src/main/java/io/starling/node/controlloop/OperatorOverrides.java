@@ -31,8 +31,19 @@ public final class OperatorOverrides {
     this.loop = loop;
   }
 
+  /** The drain that an earlier process was in, if it is to be kept. Otherwise cancels it. */
+  public NodeLifecycle leaveAtStart(boolean keepsDrain) {
+    NodeLifecycle saved = leave();
+    if (keepsDrain || !saved.drains()) {
+      return saved;
+    }
+    LOG.info("Cancelling the drain from before the restart, because keep-drain is no");
+    leave(NodeLifecycle.STAYS);
+    return NodeLifecycle.STAYS;
+  }
+
   /** Whether it is to be emptied; that it stays, of a node that was never told. */
-  public NodeLifecycle leave() {
+  private NodeLifecycle leave() {
     String text = text(LEAVE);
     for (NodeLifecycle leave : NodeLifecycle.values()) {
       if (leave.drains() && leave.name().equals(text)) {

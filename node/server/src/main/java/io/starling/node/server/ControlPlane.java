@@ -77,7 +77,7 @@ final class ControlPlane {
     this.overrides =
         new OperatorOverrides(
             parts.disk().metadata(), parts.disk().thread(), parts.eventLoops().next());
-    controller.placement().leave(overrides.leave());
+    controller.placement().leave(overrides.leaveAtStart(parts.settings().process().keepsDrain()));
     controller.balancer().pause(overrides.pausesMoves(), parts.clock().millis());
     this.targets = ScrapeTargets.open(parts);
     this.recovery =

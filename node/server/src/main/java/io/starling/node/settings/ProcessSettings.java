@@ -11,13 +11,15 @@ import java.time.Duration;
  * @param metricsSegments segments in each per-segment metric, at most
  * @param ioUring whether the loops use io_uring
  * @param stopTimeout time to hand primaries over when asked to stop, before stopping anyway
+ * @param keepsDrain whether a drain goes on after a restart
  */
 public record ProcessSettings(
     int loops,
     int cpuRequestMillis,
     int metricsSegments,
     IoUringUse ioUring,
-    Duration stopTimeout) {
+    Duration stopTimeout,
+    boolean keepsDrain) {
 
   private static final int METRICS_SEGMENTS_MAX = 1024;
   private static final Duration STOP_TIMEOUT_MIN = Duration.ofSeconds(1);

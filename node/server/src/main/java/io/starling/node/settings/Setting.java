@@ -404,6 +404,7 @@ public enum Setting {
       "WHEN",
       "auto",
       "Whether sockets use io_uring: auto (on Linux 6.15 or later, if permitted) or never."),
+  KEEP_DRAIN(Group.PROCESS, "yes|no", "yes", "Whether a drain goes on after a restart."),
   STOP_TIMEOUT(
       Group.PROCESS,
       "TIME",

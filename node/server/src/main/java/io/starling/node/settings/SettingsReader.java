@@ -249,7 +249,12 @@ final class SettingsReader {
     IoUringUse ioUring =
         parsed(Setting.IO_URING, text -> SettingText.choice(text, IoUringUse.class));
     return new ProcessSettings(
-        loops, requestMillis, count(Setting.METRICS_SEGMENTS), ioUring, time(Setting.STOP_TIMEOUT));
+        loops,
+        requestMillis,
+        count(Setting.METRICS_SEGMENTS),
+        ioUring,
+        time(Setting.STOP_TIMEOUT),
+        parsed(Setting.KEEP_DRAIN, SettingText::yesOrNo));
   }
 
   private int count(Setting setting) {
