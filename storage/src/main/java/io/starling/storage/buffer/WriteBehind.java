@@ -8,6 +8,7 @@ import io.starling.storage.segment.StoreUnavailableException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -77,6 +78,14 @@ public final class WriteBehind {
    * @param storedBytes the size of the map
    */
   public record Drained(int segment, long position, long touchedBytes, long storedBytes) {}
+
+  /**
+   * The buffered changes of one store.
+   *
+   * @param position of the journal, before the oldest of them
+   * @param costBytes an estimate of what the disk has to write if they are drained
+   */
+  public record Backlog(int segment, long position, long costBytes) {}
 
   /**
    * Bounds in bytes. Those of buffered changes apply to what exceeds the {@link BufferAllowance}.
@@ -239,27 +248,35 @@ public final class WriteBehind {
     stopped = true;
   }
 
-  /** An estimate of what the disk would have to write after a {@link #flush}, in bytes. */
-  public long flushCost() {
-    return stores.values().stream().mapToLong(BufferedStore::drainCost).sum();
+  /** The stores that have buffered changes. */
+  public List<Backlog> backlog() {
+    return stores.values().stream()
+        .filter(store -> !store.isClean())
+        .map(store -> new Backlog(store.segment(), store.unappliedPosition(), store.drainCost()))
+        .toList();
   }
 
-  /** Writes all changes at once, after the journal's last sync; false if some did not fit. */
-  public boolean flush() {
-    finishRound();
+  /**
+   * Writes all changes of some stores at once, as far as they fit. Call it after {@link #stop} and
+   * the journal's last sync.
+   */
+  public void flush(List<Integer> segments) {
     recentPosition = disk.journalPosition();
-    seal(List.copyOf(stores.values()));
-    finishRound();
-    return stores.values().stream().allMatch(store -> store.isClean() && !store.isStuck());
+    sealedPosition = recentPosition;
+    for (int segment : segments) {
+      BufferedStore store = Objects.requireNonNull(stores.get(segment));
+      drainWhole(store);
+      seal(List.of(store));
+      drainWhole(store);
+    }
+    endRound();
   }
 
-  private void finishRound() {
-    if (sealedPosition != NO_ROUND) {
-      while (!draining.isEmpty()) {
-        drainGroup();
-      }
-      endRound();
+  private void drainWhole(BufferedStore store) {
+    while (store.isDraining()) {
+      long unused = store.drain(forDrains);
     }
+    draining.remove(store);
   }
 
   /** Stops, and frees the memory of all changes. Only the journal has them afterwards. */

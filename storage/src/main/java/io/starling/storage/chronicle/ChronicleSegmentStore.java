@@ -19,7 +19,6 @@ import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,6 @@ public final class ChronicleSegmentStore implements SegmentStore {
   /** Values above this lie in parts. */
   public static final int INLINE_LENGTH_MAX = 16 * 1024;
 
-  private final int segment;
   private final TableFiles files;
   private final DiskSpace space;
   private final Consumer<Key> damageListener;
@@ -58,7 +56,6 @@ public final class ChronicleSegmentStore implements SegmentStore {
       ChronicleTable entries,
       @Nullable ValueParts parts,
       long usedBytes) {
-    this.segment = files.segment();
     this.files = files;
     this.space = space;
     this.damageListener = damageListener;
@@ -76,8 +73,7 @@ public final class ChronicleSegmentStore implements SegmentStore {
         return null;
       }
       EntryHeader header = intactHeader(key);
-      byte[] value = held.inParts() ? partsOf(key, held) : held.inlineValue(found);
-      return new Entry(header, verified(key, header, value));
+      return new Entry(header, verifiedValue(key, header, held, found));
     } catch (InternalError e) {
       throw failed(e);
     }
@@ -168,6 +164,13 @@ public final class ChronicleSegmentStore implements SegmentStore {
       if (at != null) {
         at.table().growIfNearlyFull();
       }
+    }
+  }
+
+  @Override
+  public void expectWrites(long touchedBytes) {
+    if (isUsable()) {
+      entries.expectWrites(touchedBytes);
     }
   }
 
@@ -348,10 +351,7 @@ public final class ChronicleSegmentStore implements SegmentStore {
       return true;
     }
     EntryHeader header = record.header();
-    Supplier<byte[]> value =
-        () ->
-            verified(key, header, record.inParts() ? partsOf(key, record) : record.inlineValue(at));
-    return visitor.visit(key, header, value);
+    return visitor.visit(key, header, () -> verifiedValue(key, header, record, at));
   }
 
   @Override
@@ -441,7 +441,7 @@ public final class ChronicleSegmentStore implements SegmentStore {
 
   /** The segment whose entries these are. */
   public int segment() {
-    return segment;
+    return files.segment();
   }
 
   private ValueParts partsForWriting(int valueLength) {
@@ -459,10 +459,6 @@ public final class ChronicleSegmentStore implements SegmentStore {
     return at;
   }
 
-  private byte[] partsOf(Key key, RecordReader record) {
-    return partsOf(key, record.partsId(), record.valueLength());
-  }
-
   private byte[] partsOf(Key key, long id, int length) {
     ValueParts at = parts;
     byte[] value = at == null ? null : at.read(id, length);
@@ -472,7 +468,11 @@ public final class ChronicleSegmentStore implements SegmentStore {
     return value;
   }
 
-  private static byte[] verified(Key key, EntryHeader header, byte[] value) {
+  private byte[] verifiedValue(Key key, EntryHeader header, RecordReader record, StoredValue at) {
+    byte[] value =
+        record.inParts()
+            ? partsOf(key, record.partsId(), record.valueLength())
+            : record.inlineValue(at);
     if (Entry.hashValue(value) != header.valueHash()) {
       throw new DamagedEntryException(key);
     }
@@ -488,13 +488,13 @@ public final class ChronicleSegmentStore implements SegmentStore {
       throw failed(failure);
     }
     if (closed) {
-      throw new IllegalStateException("the store of segment " + segment + " is closed");
+      throw new IllegalStateException("the store of segment " + segment() + " is closed");
     }
   }
 
   private StoreFailedException failed(InternalError error) {
     failure = error;
     return new StoreFailedException(
-        "could not access the mapped files of segment " + segment, error);
+        "could not access the mapped files of segment " + segment(), error);
   }
 }

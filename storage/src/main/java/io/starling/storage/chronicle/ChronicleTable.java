@@ -50,6 +50,11 @@ final class ChronicleTable {
   /** Shrinking frees space, so it may use the disk reserve except for this much. */
   private static final long SHRINK_RESERVE_BYTES = 32 << 20;
 
+  private static final int MAPPED_FOR_WRITING_FROM_PART = 3;
+
+  /** Writing a whole file takes space if it was restored as a sparse one, or is copied on write. */
+  private static final long AMPLE_FREE_BYTES = 1L << 30;
+
   private final TableFiles files;
   private final DiskSpace space;
   private TableFile file;
@@ -399,6 +404,16 @@ final class ChronicleTable {
 
   private double fullAt() {
     return isLarge(table) ? FULL_AT : SMALL_FULL_AT;
+  }
+
+  /** Maps the file for writing if a good part of it will be written anyway. */
+  void expectWrites(long touchedBytes) {
+    long fileBytes = table.shape().fileBytes();
+    if (touchedBytes >= fileBytes / MAPPED_FOR_WRITING_FROM_PART
+        && !space.isMemoryScarce()
+        && DiskSpace.of(files.directory(), AMPLE_FREE_BYTES).hasRoomFor(fileBytes)) {
+      table.mapForWriting();
+    }
   }
 
   /** Starts to grow if little more {@link #fits}. */

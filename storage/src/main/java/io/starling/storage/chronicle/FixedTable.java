@@ -6,6 +6,7 @@ import io.starling.storage.mapfile.Findings;
 import io.starling.storage.mapfile.ReadAhead;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
+import io.starling.storage.mapfile.WritablePages;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import net.openhft.chronicle.map.ChronicleMap;
@@ -112,6 +113,10 @@ final class FixedTable {
 
   ReadAhead readAhead() {
     return readAhead;
+  }
+
+  void mapForWriting() {
+    WritablePages.mapAll((VanillaChronicleMap<?, ?, ?>) map);
   }
 
   /** The entry of a key, until the table changes; null if there is none. */

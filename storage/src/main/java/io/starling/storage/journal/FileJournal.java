@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * ({@link WritesUnderWay}). Only the change to the next file, which all appenders need, is under
  * it.
  */
-public final class FileJournal implements WriteAheadLog, AutoCloseable {
+public final class FileJournal implements WriteAheadLog, RecordedChanges, AutoCloseable {
   private static final long UNREAD = -1;
 
   /** Longest record, in bytes: a batch above it is refused. */
@@ -147,7 +147,7 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
     return replay((position, segment, isPut) -> true, visitor);
   }
 
-  /** The same for some of the records. The others are checked and counted, but not decoded. */
+  @Override
   public ReplaySummary replay(Selection selection, Visitor visitor) {
     ReplaySummary summary = new JournalReader(selection, visitor).read(inherited);
     lastEnd = inherited.isEmpty() ? 0 : inherited.getLast().endPosition();
@@ -296,6 +296,7 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
   }
 
   /** The position of the last record, synced or not. */
+  @Override
   public long position() {
     return lastEnd;
   }

@@ -119,6 +119,12 @@ public interface SegmentStore extends AutoCloseable {
   /** Starts to move into a larger file if little more {@link #fits}. */
   default void growIfNearlyFull() {}
 
+  /**
+   * Readies the store for scattered writes to so many bytes of its pages. May block for as long as
+   * reading the whole store takes.
+   */
+  default void expectWrites(long touchedBytes) {}
+
   /** Sets whether changes bypass any buffer, as those must that are not journalled. */
   default void writeThrough(boolean wanted) {}
 

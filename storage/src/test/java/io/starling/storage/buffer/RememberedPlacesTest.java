@@ -170,7 +170,8 @@ final class RememberedPlacesTest implements WriteBehind.Disk {
 
   private void drain() {
     synced = position;
-    assertTrue(buffer.flush());
+    buffer.flush(List.of(0));
+    assertEquals(List.of(), buffer.backlog());
   }
 
   private void assertMapMatchesModel() {

@@ -81,7 +81,8 @@ class WriteBehindTest implements WriteBehind.Disk {
     long bytes = store.usedBytes();
     full = false;
     synced = position;
-    assertTrue(buffer.flush());
+    buffer.flush(List.of(0));
+    assertEquals(List.of(), buffer.backlog());
     assertEquals(model, content(map));
     assertEquals(map.usedBytes(), bytes);
   }
@@ -212,7 +213,8 @@ class WriteBehindTest implements WriteBehind.Disk {
     assertEquals(1, stepsBehind);
     assertEquals(0, mapWrites);
 
-    assertTrue(buffer.flush());
+    buffer.flush(List.of(0));
+    assertEquals(List.of(), buffer.backlog());
     assertEquals(model, content(map));
   }
 

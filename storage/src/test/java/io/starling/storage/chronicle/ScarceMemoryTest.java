@@ -56,6 +56,23 @@ final class ScarceMemoryTest implements DiskSpace {
     }
   }
 
+  @Test
+  void mappingAStoreForWritingKeepsItsUnsyncedChanges() {
+    Entry entry = Entry.of(new Version(1, 1), EntryHeader.NEVER, 0, new byte[100]);
+    try (StoreCatalogue stores =
+        StoreCatalogue.open(directory, PreviousStop.NONE, this, (segment, key) -> {})) {
+      SegmentStore store = stores.create(0);
+      for (int count = 1; count <= 4; count++) {
+        store.put(Key.of("k" + count), entry);
+        scarce = !scarce;
+        store.expectWrites(Long.MAX_VALUE);
+      }
+      for (int count = 1; count <= 4; count++) {
+        assertEquals(entry, store.get(Key.of("k" + count)));
+      }
+    }
+  }
+
   private boolean isMappedForRandomReads() throws IOException {
     String files = directory.toRealPath().toString();
     return Files.readAllLines(Path.of("/proc/self/smaps")).stream()

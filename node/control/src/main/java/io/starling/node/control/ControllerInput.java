@@ -13,6 +13,7 @@ import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,6 +28,11 @@ public interface ControllerInput {
 
   /** Whether a node has broadcast its shutdown, which is faster than status gossip. */
   boolean isStopping(NodeId node);
+
+  /** The time that a stopping or stopped node has announced for its restart; zero if none. */
+  default Duration restartTime(NodeId node) {
+    return Duration.ZERO;
+  }
 
   /** The latest known configuration of each segment. */
   KnownConfigurations configurations();

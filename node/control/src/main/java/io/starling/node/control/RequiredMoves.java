@@ -79,6 +79,7 @@ final class RequiredMoves {
         input.configurations(),
         input::members,
         node -> reportedLifecycle(node, input),
+        input::restartTime,
         () -> sites.of(input.members(), input.statuses(), input.memoryLimit().refuses()));
   }
 

@@ -16,6 +16,7 @@ import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +43,11 @@ record LiveInput(
   @Override
   public boolean isStopping(NodeId peer) {
     return leavers.isLeaving(peer);
+  }
+
+  @Override
+  public Duration restartTime(NodeId peer) {
+    return leavers.restartTime(peer);
   }
 
   @Override

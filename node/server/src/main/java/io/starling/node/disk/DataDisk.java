@@ -34,6 +34,7 @@ import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -52,6 +53,9 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
    * and each would have to wait for one of its own file otherwise.
    */
   private static final long JOURNALLED_BYTES = 64 << 10;
+
+  /** Half of what a small cloud volume manages with scattered pages. */
+  private static final long RESTART_BYTES_PER_SECOND = 25 << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(DataDisk.class);
 
@@ -426,18 +430,32 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     return buffers.pending();
   }
 
-  /** Syncs and closes everything; the next start then need not repair anything. */
+  /** A generous estimate of the time for writing the buffers back and for the next start. */
+  public Duration restartTime() {
+    long readAndWritten = 2 * quota.usedBytes() + buffers.pending().journalBytes();
+    return Duration.ofSeconds(readAndWritten / RESTART_BYTES_PER_SECOND);
+  }
+
+  /** Closes without time for large write buffers. */
   @Override
   public void close() {
+    close(System.nanoTime());
+  }
+
+  /** Syncs and closes everything. Buffers that would miss the deadline are left to the journal. */
+  public void close(long deadlineNanos) {
     counts.finish();
     fileThread.close();
     storeThread.close();
     thread.close();
 
     try {
-      buffers.close();
+      buffers.close(stores, deadlineNanos);
       metadata.sync();
       stores.close();
+      if (buffers.appliedPosition() < journal.position()) {
+        loads.noteSynced(buffers.dirtyStores());
+      }
     } catch (UncheckedIOException e) {
       distrust();
       throw e;

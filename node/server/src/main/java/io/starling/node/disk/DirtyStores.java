@@ -32,7 +32,7 @@ final class DirtyStores {
   private final long limitBytes;
   private final LongSupplier kernelCount;
   private Map<Integer, Dirty> waiting = new TreeMap<>();
-  private Map<Integer, Dirty> syncing = new TreeMap<>();
+  private final Map<Integer, Dirty> syncing = new TreeMap<>();
   private volatile long waitingBytes;
   private volatile long syncingBytes;
   private volatile double syncedShare;
@@ -93,7 +93,8 @@ final class DirtyStores {
 
   /** A checkpoint is about to sync all stores. */
   synchronized void beginSync() {
-    syncing = waiting;
+    // A stop begins while a checkpoint may be under way.
+    syncing.putAll(waiting);
     waiting = new TreeMap<>();
     syncedShare = 0;
     syncingBytes = waitingBytes;

@@ -11,19 +11,19 @@ import java.nio.ByteBuffer;
  * The journal, with one thing noted beside it: the floor of each segment, which stands in no store
  * and would be forgotten when the journal is cut. The metadata is synced before the journal is cut.
  */
-final class FloorRecords implements WriteAheadLog {
+public final class FloorRecords implements WriteAheadLog {
   private static final String PREFIX = "floor/";
 
   private final WriteAheadLog journal;
   private final MetadataStore metadata;
 
-  FloorRecords(WriteAheadLog journal, MetadataStore metadata) {
+  public FloorRecords(WriteAheadLog journal, MetadataStore metadata) {
     this.journal = journal;
     this.metadata = metadata;
   }
 
   /** The floor that was laid last; {@code otherwise} if none was. */
-  Version floorOf(int segment, Version otherwise) {
+  public Version floorOf(int segment, Version otherwise) {
     byte[] record = metadata.get(PREFIX + segment);
     if (record == null) {
       return otherwise;

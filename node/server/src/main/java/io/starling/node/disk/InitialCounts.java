@@ -2,6 +2,7 @@ package io.starling.node.disk;
 
 import io.starling.antientropy.copy.CountedStore;
 import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.SegmentTasks;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +14,15 @@ import org.jspecify.annotations.Nullable;
  * may change or close a store between {@link #start} and {@link #finish}.
  */
 final class InitialCounts {
+  /** From this many on, most of the count runs in optimised code. */
+  private static final long LONG_COUNT_ENTRIES = 4_000_000;
+
   private final Map<Integer, CountedStore> counted = new ConcurrentHashMap<>();
   private volatile @Nullable SegmentTasks running;
+  private volatile long entries;
 
   void start(StoreCatalogue stores) {
+    entries = stores.stores().values().stream().mapToLong(SegmentStore::entryCount).sum();
     running =
         SegmentTasks.start(
             "starling-count",
@@ -32,8 +38,12 @@ final class InitialCounts {
   void finish() {
     SegmentTasks tasks = running;
     if (tasks != null) {
-      // Leaves a processor to the compiler: the scan is slow until it is optimised.
-      tasks.await();
+      if (entries >= LONG_COUNT_ENTRIES) {
+        tasks.finish();
+      } else {
+        // Leaves a processor to the compiler: the scan is slow until it is optimised.
+        tasks.await();
+      }
       running = null;
     }
   }

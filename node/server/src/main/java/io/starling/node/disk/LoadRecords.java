@@ -2,6 +2,7 @@ package io.starling.node.disk;
 
 import io.starling.storage.journal.FileJournal.Selection;
 import io.starling.storage.metadata.MetadataStore;
+import io.starling.storage.segment.StoreFullException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
@@ -11,25 +12,36 @@ import java.util.Map;
  * would empty this one. A checkpoint notes the same for a store that holds its older records, which
  * shortens a replay.
  */
-final class LoadRecords {
+public final class LoadRecords {
   private static final String PREFIX = "loaded/";
 
   private final MetadataStore metadata;
 
-  LoadRecords(MetadataStore metadata) {
+  public LoadRecords(MetadataStore metadata) {
     this.metadata = metadata;
   }
 
   /** Notes that a segment's store needs no record that begins before a position of the journal. */
-  void note(int segment, long journalPosition) {
+  public void note(int segment, long journalPosition) {
     put(PREFIX + segment, journalPosition);
   }
 
   /** The same, unless a later position is noted. */
-  void raise(int segment, long journalPosition) {
+  public void raise(int segment, long journalPosition) {
     byte[] noted = metadata.get(PREFIX + segment);
     if (noted == null || ByteBuffer.wrap(noted).getLong() < journalPosition) {
       note(segment, journalPosition);
+    }
+  }
+
+  /** Durably notes what the drained stores hold, if there is room. All stores must be synced. */
+  void noteSynced(DirtyStores drained) {
+    drained.beginSync();
+    drained.endSync(this::raise);
+    try {
+      long unused = metadata.sync();
+    } catch (StoreFullException full) {
+      // The replay then repeats their records.
     }
   }
 

@@ -10,20 +10,11 @@ import io.starling.storage.chronicle.StoreOpening.Quarantined;
 import io.starling.storage.chronicle.StoreOpening.Recovered;
 import io.starling.storage.directory.DataDirectory;
 import io.starling.storage.directory.PreviousStop;
-import io.starling.storage.entry.Version;
-import io.starling.storage.entry.Write;
 import io.starling.storage.journal.FileJournal;
-import io.starling.storage.journal.FileJournal.Selection;
-import io.starling.storage.journal.JournalRecord;
-import io.starling.storage.journal.JournalRecord.Reset;
-import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalTail;
 import io.starling.storage.journal.ReplaySummary;
-import io.starling.storage.journal.StoreReplay;
-import io.starling.storage.journal.Sweeps;
 import io.starling.storage.metadata.MetadataStore;
 import java.nio.charset.StandardCharsets;
-import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -126,43 +117,14 @@ final class Recovery {
    * @param memoryBytes that can cache the stores' files
    */
   void replay(FileJournal journal, StoreCatalogue stores, Notes notes, long memoryBytes) {
-    Sweeps sweeps = new Sweeps();
-    Selection valid = notes.loads().validRecords();
-    boolean replays = !wasCleanStop();
-    BitSet recorded = new BitSet();
-    BitSet replayed = new BitSet();
-    ReplaySummary first =
-        journal.replay(
-            (position, segment, isPut) -> {
-              recorded.set(segment);
-              if (!replays || !valid.wants(position, segment, isPut)) {
-                return false;
-              }
-              replayed.set(segment);
-              return !isPut;
-            },
-            (position, record) -> {
-              sweeps.visit(position, record);
-              noteFloor(record, notes.floors());
-            });
-    ReplaySummary summary = first;
-    if (replays) {
-      StoreReplay toStores = sweepStores(stores, notes.floors(), sweeps);
-      for (BitSet pass : ReplayPasses.of(stores.stores(), memoryBytes)) {
-        ReplaySummary again =
-            journal.replay(
-                (position, segment, isPut) ->
-                    pass.get(segment) && valid.wants(position, segment, isPut),
-                toStores);
-        // A failing disk may read a stretch only some of the times.
+    JournalReplay replay =
+        new JournalReplay(journal, stores.stores(), notes.floors(), notes.loads());
+    ReplaySummary summary = replay.check(!wasCleanStop());
+    if (!wasCleanStop()) {
+      for (ReplaySummary again : replay.apply(memoryBytes)) {
         summary = summary.isDamaged(directory.previousStop()) ? summary : again;
       }
     }
-    notes.loads().forgetBeyond(journal.position());
-    // Done to a later store of the segment these records would bring back what was deleted since.
-    recorded.stream()
-        .filter(segment -> stores.find(segment).isEmpty())
-        .forEach(segment -> notes.loads().note(segment, journal.position()));
     if (!wasCleanStop() && summary.records() > 0) {
       LOG.info(
           "Replayed {} journal records{}",
@@ -173,41 +135,22 @@ final class Recovery {
       LOG.warn("The journal is damaged; verifying all local replicas: {}", summary);
       segments.all().keySet().forEach(segment -> mark(segment, CopyMarks::asMissingEntries));
     }
-    judge(stores.openings(), replayed);
+    judge(stores.openings(), replay);
     judgeMissing(stores);
     long unused = metadata.sync();
     noteSync(journal);
   }
 
-  /** Scans the stores that have floors or purges, which readies them for the records. */
-  private static StoreReplay sweepStores(
-      StoreCatalogue stores, FloorRecords floors, Sweeps sweeps) {
-    StoreReplay toStores = new StoreReplay(stores::find, sweeps);
-    for (int segment : stores.stores().keySet()) {
-      sweeps.endWithFloor(segment, floors.floorOf(segment, Version.ZERO));
-      toStores.sweep(segment);
-    }
-    return toStores;
-  }
-
   /** What is noted beside the journal. */
   record Notes(FloorRecords floors, LoadRecords loads) {}
 
-  private static void noteFloor(JournalRecord record, FloorRecords floors) {
-    if (record instanceof Written(int segment, Write.Floor floor)) {
-      floors.note(segment, floor.version());
-    } else if (record instanceof Reset(int segment)) {
-      floors.note(segment, Version.ZERO);
-    }
-  }
-
-  private void judge(SortedMap<Integer, StoreOpening> openings, BitSet replayed) {
+  private void judge(SortedMap<Integer, StoreOpening> openings, JournalReplay replay) {
     openings.forEach(
         (segment, opening) -> {
           switch (opening) {
             case Intact intact -> {}
             case Recovered recovered -> {
-              if (isDamaged(recovered, replayed.get(segment) ? TORN_ENTRIES_MAX : 0)) {
+              if (isDamaged(recovered, replay.replays(segment) ? TORN_ENTRIES_MAX : 0)) {
                 LOG.warn(
                     "Segment {}: {}; verifying the local replica and repairing it from other members",
                     segment,

@@ -1,6 +1,7 @@
 package io.starling.node.disk;
 
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Future;
 import io.starling.node.heap.HeapSize;
 import io.starling.node.loop.DiskThread;
 import io.starling.node.loop.LoopBuffers;
@@ -8,6 +9,7 @@ import io.starling.node.platform.PageCacheState;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.storage.buffer.BufferAllowance;
 import io.starling.storage.buffer.WriteBehind;
+import io.starling.storage.buffer.WriteBehind.Backlog;
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.directory.Ballast;
@@ -17,22 +19,21 @@ import io.starling.storage.journal.JournalBuffer;
 import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.segment.SegmentStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 
 /** The {@link LoopBuffers} of each event loop, and the disk space that their stores may take. */
 final class WriteBuffers implements DiskSpace {
-  private static final long FLUSH_SECONDS_MAX = 10;
-
-  /** A stop writes at most so many times the length of a short checkpoint interval. */
-  private static final int FLUSHED_CHECKPOINTS_MAX = 5;
-
+  private static final long LOOP_WAIT_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
   private static final long MEMORY_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final DiskSettings settings;
@@ -147,31 +148,74 @@ final class WriteBuffers implements DiskSpace {
   }
 
   /**
-   * Syncs the journal, and frees the buffers. Unless that would keep the disk busy for long, they
-   * are written to their maps first; {@link #appliedPosition} tells how far that got.
+   * Syncs the journal, writes as many buffers to their maps as the deadline allows, and frees all.
+   * {@link #appliedPosition} tells how far that got. The last maps are left for the caller to sync.
    */
-  void close() {
-    inEachLoop(index -> Objects.requireNonNull(journals.get(index)).flush());
+  void close(StoreCatalogue stores, long deadlineNanos) {
+    Queue<Backlog> backlog = new ConcurrentLinkedQueue<>();
+    IntConsumer stop =
+        loop -> {
+          bufferOf(loop).stop();
+          Objects.requireNonNull(journals.get(loop)).flush();
+          backlog.addAll(bufferOf(loop).backlog());
+        };
+    await(inEachLoop(stop), deadlineNanos);
     long unused = journal.sync();
-    AtomicLong cost = new AtomicLong();
-    inEachLoop(index -> cost.addAndGet(Objects.requireNonNull(byLoop.get(index)).flushCost()));
-    if (cost.get() <= FLUSHED_CHECKPOINTS_MAX * settings.checkpointBytes()) {
-      inEachLoop(index -> Objects.requireNonNull(byLoop.get(index)).flush());
+    WriteBackPlan plan =
+        new WriteBackPlan(
+            List.copyOf(backlog), settings.checkpointBytes(), System.nanoTime(), deadlineNanos);
+    await(flush(plan.next(System.nanoTime()), stores), deadlineNanos);
+    // Earlier drains may have left dirty pages in any store.
+    List<Integer> unsynced = List.copyOf(stores.stores().keySet());
+    List<Backlog> batch = plan.next(System.nanoTime());
+    while (!batch.isEmpty()) {
+      List<Future<?>> drains = flush(batch, stores);
+      unsynced.forEach(segment -> stores.find(segment).ifPresent(SegmentStore::sync));
+      await(drains, deadlineNanos);
+      unsynced = batch.stream().map(Backlog::segment).toList();
+      batch = plan.next(System.nanoTime());
     }
-    inEachLoop(index -> Objects.requireNonNull(byLoop.get(index)).close());
+    await(inEachLoop(loop -> bufferOf(loop).close()), deadlineNanos);
   }
 
-  private void inEachLoop(IntConsumer task) {
+  private WriteBehind bufferOf(int loop) {
+    return Objects.requireNonNull(byLoop.get(loop));
+  }
+
+  private List<Future<?>> flush(List<Backlog> batch, StoreCatalogue stores) {
+    return inEachLoop(
+        loop -> {
+          List<Integer> own = new ArrayList<>();
+          for (Backlog each : batch) {
+            if (each.segment() % loopCount == loop) {
+              stores.find(each.segment()).ifPresent(map -> map.expectWrites(each.costBytes()));
+              own.add(each.segment());
+            }
+          }
+          bufferOf(loop).flush(own);
+        });
+  }
+
+  private List<Future<?>> inEachLoop(IntConsumer task) {
+    List<Future<?>> running = new ArrayList<>();
     loops.forEach(
         (index, loop) -> {
           if (loop.inEventLoop()) {
             task.accept(index);
-          } else if (!loop.submit(() -> task.accept(index))
-              .awaitUninterruptibly(FLUSH_SECONDS_MAX, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(
-                "event loop " + index + " did not write its buffered changes in time");
+          } else {
+            running.add(loop.submit(() -> task.accept(index)));
           }
         });
+    return running;
+  }
+
+  private static void await(List<Future<?>> tasks, long deadlineNanos) {
+    for (Future<?> task : tasks) {
+      long nanos = Math.max(LOOP_WAIT_NANOS_MIN, deadlineNanos - System.nanoTime());
+      if (!task.awaitUninterruptibly(nanos, TimeUnit.NANOSECONDS)) {
+        throw new IllegalStateException("an event loop did not write its buffered changes in time");
+      }
+    }
   }
 
   boolean lacksSpace() {

@@ -95,6 +95,7 @@ final class ControlPlane {
             controller.input()::statuses,
             controller.load(),
             controller.placement()::away,
+            controller.placement()::graceOf,
             lastSeen,
             controller.migrations()::moves,
             recovery::lostSegments,
@@ -208,9 +209,11 @@ final class ControlPlane {
     long deadlineNanos = System.nanoTime() + stopLimit.toNanos() - stopLimit.toNanos() / 3;
     picture.stopping();
     Duration notice = weight.announceStop();
+    // Only a node that will not return gets no time at all.
+    Duration restart = stopLimit.isZero() ? Duration.ZERO : parts.disk().restartTime();
     new GracefulShutdown(
             self, controller.placement(), leavers, parts.membership(), parts.configurations())
-        .run(notice, deadlineNanos);
+        .run(notice, restart, deadlineNanos);
   }
 
   void stop() {

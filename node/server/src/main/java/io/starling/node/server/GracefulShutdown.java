@@ -31,14 +31,17 @@ record GracefulShutdown(
    *
    * @param notice the least time to take, so that load balancers see the drain while the ports are
    *     open
+   * @param restart how long the peers should wait for this node beyond their grace time
    */
-  void run(Duration notice, long deadlineNanos) {
+  void run(Duration notice, Duration restart, long deadlineNanos) {
     long noticeEndNanos = System.nanoTime() + notice.toNanos();
     if (notice.isPositive()) {
       LOG.info("Reporting drain to load balancers for up to {} s", notice.toSeconds());
     }
+    // Nobody should wait for copies that were to leave this node anyway.
+    Duration awaited = reconciler.own().drains() ? Duration.ZERO : restart;
     reconciler.leave(NodeLifecycle.STOPS);
-    leavers.announce();
+    leavers.announce(awaited);
     try {
       while (System.nanoTime() - deadlineNanos < 0
           && membership.members().stream().map(Member::nodeId).anyMatch(this::mayTakeOver)

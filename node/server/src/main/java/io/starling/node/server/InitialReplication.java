@@ -108,10 +108,12 @@ final class InitialReplication implements Readiness {
         "this node started empty and waits for its copies of %d under-replicated segments"
             .formatted(missing.size());
     Set<NodeId> absent = placement.away().keySet();
+    long seconds =
+        absent.stream().map(placement::graceOf).mapToLong(Duration::toSeconds).max().orElse(0);
     return absent.isEmpty()
         ? reason
         : "%s; absent nodes %s are replaced after %d s, or after `starling forget NODE`"
-            .formatted(reason, absent, parts.settings().balance().grace().toSeconds());
+            .formatted(reason, absent, seconds);
   }
 
   private void clearMark() {

@@ -173,7 +173,7 @@ public final class Node implements RunningNode {
     if (lineage.isClone()) {
       Path directory = parts.settings().data().directory();
       ExclusionMarker.CLONED.write(directory);
-      closeData();
+      closeData(System.nanoTime());
       throw ExclusionMarker.CLONED.refusal(directory);
     }
     entry.startMembership(parts.membership());
@@ -247,16 +247,16 @@ public final class Node implements RunningNode {
     tls.close();
     secrets.close();
     clients.ports().close();
-    closeData();
+    closeData(deadline);
     rehearsal.awaitEnd(Duration.ofSeconds(1));
     exit.stopped();
   }
 
-  private void closeData() {
+  private void closeData(long deadlineNanos) {
     data.stop();
     parts.membership().close();
     parts.transport().close();
-    parts.disk().close();
+    parts.disk().close(deadlineNanos);
     parts.eventLoops().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
   }
 

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param cpuRequestMillis thousandths of a core that are reserved for the process; 0 if unknown
  * @param metricsSegments segments in each per-segment metric, at most
  * @param ioUring whether the loops use io_uring
- * @param stopTimeout time to hand primaries over when asked to stop, before stopping anyway
+ * @param stopTimeout time to hand primaries over and write buffers back, before stopping anyway
  * @param keepsDrain whether a drain goes on after a restart
  */
 public record ProcessSettings(

@@ -409,7 +409,7 @@ public enum Setting {
       Group.PROCESS,
       "TIME",
       "20s",
-      "Maximum time to hand over primary roles, and copies that a majority needs, during shutdown.");
+      "Maximum time for a shutdown: to hand over primary roles and copies that a majority needs, and to write buffers back.");
 
   private final Group group;
   private final String name;

@@ -41,6 +41,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -63,6 +64,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
   private final Supplier<List<NodeStatus>> statuses;
   private final LoadMonitor load;
   private final Supplier<SortedMap<NodeId, Duration>> away;
+  private final Function<NodeId, Duration> grace;
   private final LastSeen lastSeen;
   private final Supplier<List<MoveStatus>> moves;
   private final Supplier<SortedSet<Integer>> lost;
@@ -86,6 +88,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
       Supplier<List<NodeStatus>> statuses,
       LoadMonitor load,
       Supplier<SortedMap<NodeId, Duration>> away,
+      Function<NodeId, Duration> grace,
       LastSeen lastSeen,
       Supplier<List<MoveStatus>> moves,
       Supplier<SortedSet<Integer>> lost,
@@ -102,6 +105,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
     this.statuses = statuses;
     this.load = load;
     this.away = away;
+    this.grace = grace;
     this.lastSeen = lastSeen;
     this.moves = moves;
     this.lost = lost;
@@ -325,7 +329,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
         since.toSeconds(),
         groups.size(),
         (int) only,
-        settings.balance().grace().toSeconds());
+        grace.apply(node).toSeconds());
   }
 
   private static NodeHealth health(NodeLifecycle leave, int copies) {

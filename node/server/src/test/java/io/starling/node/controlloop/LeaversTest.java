@@ -11,6 +11,8 @@ import io.starling.gossip.membership.MembershipEvent.MemberLeft;
 import io.starling.gossip.membership.MembershipListener;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.storage.id.NodeId;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -46,7 +48,7 @@ class LeaversTest {
 
   /** What a process of node 2 says when it stops. */
   private byte[] news(long incarnation) {
-    new Leavers(new Group(), process(2, incarnation)).announce();
+    new Leavers(new Group(), process(2, incarnation)).announce(Duration.ZERO);
     return spread.removeLast();
   }
 
@@ -86,6 +88,26 @@ class LeaversTest {
     members.remove(1);
     leavers.onNews(late);
     assertTrue(isLeaving());
+  }
+
+  @Test
+  void aRestartTimeHoldsInAnyOrderOfTheNewsUntilTheNodeIsBack() {
+    NodeId node = new NodeId(0, 2);
+    new Leavers(new Group(), process(2, -8)).announce(Duration.ofSeconds(90));
+    for (List<byte[]> order : List.of(spread, spread.reversed())) {
+      order.forEach(leavers::onNews);
+      assertEquals(Duration.ofSeconds(90), leavers.restartTime(node));
+      leavers.onEvent(new MemberJoined(members.get(1)));
+      assertEquals(Duration.ZERO, leavers.restartTime(node));
+    }
+  }
+
+  @Test
+  void earlierReleasesStillGetTheFormThatTheyKnow() {
+    new Leavers(new Group(), process(2, 9)).announce(Duration.ofSeconds(90));
+    assertEquals(
+        "leaving " + new NodeId(0, 2).toHex() + " 0000000000000009",
+        new String(spread.getFirst(), StandardCharsets.US_ASCII));
   }
 
   @Test

@@ -26,7 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BufferedChangesIT {
   private static final NodeId SELF = new NodeId(1, 1);
   private static final int KEYS = 2_000;
+  private static final int SEGMENTS = 8;
 
   @TempDir private Path directory;
   private final EmbeddedChannel loop = new EmbeddedChannel();
@@ -104,6 +107,46 @@ final class BufferedChangesIT {
     try (DataDisk disk = open("killed")) {
       assertTrue(disk.failedBefore());
     }
+  }
+
+  @Test
+  void aStopWithTimeWritesAllBuffersBack() {
+    DataDisk disk = open("live");
+    List<Long> roots = fillBuffers(disk);
+    disk.close(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+
+    assertTrue(Files.exists(directory.resolve("live/clean-stop")));
+    try (DataDisk again = open("live")) {
+      assertEquals(roots, roots(again));
+    }
+  }
+
+  @Test
+  void aStopWithoutTimeWritesTheOldestBuffersBackAndTheReplaySkipsThem() {
+    DataDisk disk = open("live");
+    List<Long> roots = fillBuffers(disk);
+    disk.close(System.nanoTime());
+
+    assertFalse(Files.exists(directory.resolve("live/clean-stop")));
+    try (DataDisk again = open("live")) {
+      assertEquals(Set.of("loaded/0", "loaded/1"), again.metadata().withPrefix("loaded/").keySet());
+      assertEquals(roots, roots(again));
+    }
+  }
+
+  /** Two of the buffers fit into one batch of a stop. */
+  private List<Long> fillBuffers(DataDisk disk) {
+    attach(disk);
+    for (int segment = 0; segment < SEGMENTS; segment++) {
+      write(disk.openCopy(segment, Version.ZERO), 100, 1_000);
+    }
+    return roots(disk);
+  }
+
+  private static List<Long> roots(DataDisk disk) {
+    return IntStream.range(0, SEGMENTS)
+        .mapToObj(segment -> disk.openCopy(segment, Version.ZERO).root())
+        .toList();
   }
 
   private LoopBuffers attach(DataDisk disk) {

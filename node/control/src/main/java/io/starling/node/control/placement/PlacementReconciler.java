@@ -76,6 +76,8 @@ public final class PlacementReconciler {
   private volatile SortedMap<NodeId, Duration> away =
       Collections.unmodifiableSortedMap(new TreeMap<>());
 
+  private volatile SortedMap<NodeId, Duration> graces = Collections.emptySortedMap();
+
   /** All that the rule looks at: it is asked again only when something of it has changed. */
   private record Situation(
       SortedMap<Integer, List<NodeId>> present,
@@ -92,6 +94,7 @@ public final class PlacementReconciler {
    *     grows into its load
    * @param members who is in the cluster now
    * @param others what the other nodes have said of it
+   * @param restarts the time that a node has announced for its restart
    * @param sites where nodes stand, and how large they are, as far as that is known
    */
   public PlacementReconciler(
@@ -102,6 +105,7 @@ public final class PlacementReconciler {
       KnownConfigurations configurations,
       Supplier<List<Member>> members,
       Function<NodeId, NodeLifecycle> others,
+      Function<NodeId, Duration> restarts,
       Supplier<SortedMap<NodeId, Site>> sites) {
     this.self = self;
     this.replicas = replicas;
@@ -113,7 +117,7 @@ public final class PlacementReconciler {
 
     this.grace = grace;
     this.evacuation = evacuation;
-    this.presence = new Presence(SETTLE, grace);
+    this.presence = new Presence(SETTLE, grace, restarts);
   }
 
   /** From now on this node means to leave, or to stay after all. */
@@ -154,6 +158,7 @@ public final class PlacementReconciler {
     SortedMap<Integer, List<NodeId>> present = known.members();
     TreeSet<NodeId> placed = new TreeSet<>(known.copies().keySet());
     presence.observe(members.get(), placed, nowNanos);
+    graces = presence.graces(nowNanos);
     List<NodeId> live =
         presence.live(nowNanos).stream().filter(node -> !leaveOf(node).isLeaving()).toList();
     Situation now =
@@ -279,7 +284,8 @@ public final class PlacementReconciler {
       awaitedSinceNanos = nowNanos;
       return true;
     }
-    return nowNanos - since < grace.toNanos();
+    Duration longest = graces.values().stream().max(Duration::compareTo).orElse(grace);
+    return nowNanos - since < longest.toNanos();
   }
 
   private void noteAway(long nowNanos) {
@@ -291,6 +297,11 @@ public final class PlacementReconciler {
   /** Members of segments that are not there, and for how long; for any thread. */
   public SortedMap<NodeId, Duration> away() {
     return away;
+  }
+
+  /** How long a member may be away in all before its copies are replaced; for any thread. */
+  public Duration graceOf(NodeId node) {
+    return graces.getOrDefault(node, grace);
   }
 
   /** Whoever is away will not come back: its copies are replaced now; in the thread of runs. */

@@ -44,6 +44,7 @@ class PlacementLogTest {
                   .map(id -> new Member(id, 1, new PeerAddress("localhost", 1), 2, 3, 4, "zone"))
                   .toList(),
           node -> NodeLifecycle.STAYS,
+          node -> Duration.ZERO,
           TreeMap::new);
   private final PlacementLog placementLog =
       new PlacementLog(SELF, 3, log, placement, configurations, List::of, node -> Optional.empty());

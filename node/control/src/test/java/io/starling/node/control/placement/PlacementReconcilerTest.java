@@ -34,6 +34,7 @@ class PlacementReconcilerTest {
   private final KnownConfigurations configurations = new KnownConfigurations(SEGMENTS, () -> 0);
   private final List<Member> members = new ArrayList<>();
   private final TreeMap<NodeId, NodeLifecycle> leaves = new TreeMap<>();
+  private final TreeMap<NodeId, Duration> restarts = new TreeMap<>();
   private final TreeMap<NodeId, Site> sites = new TreeMap<>();
   private SortedMap<Integer, Placement<NodeId>> aim = new TreeMap<>();
   private final PlacementReconciler reconciler =
@@ -45,6 +46,7 @@ class PlacementReconcilerTest {
           configurations,
           () -> members,
           node -> leaves.getOrDefault(node, NodeLifecycle.STAYS),
+          node -> restarts.getOrDefault(node, Duration.ZERO),
           () -> sites);
 
   private static NodeId id(int number) {
@@ -175,6 +177,21 @@ class PlacementReconcilerTest {
     reconciler.leave(NodeLifecycle.STOPS);
     run(2);
     assertEquals(0, ledHere());
+  }
+
+  @Test
+  void aMemberKeepsItsCopiesForTheRestartThatItAnnounced() {
+    IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    restarts.put(id(3), Duration.ofSeconds(100));
+    die(3);
+    run(1);
+    run(160);
+    assertEquals(160, reconciler.graceOf(id(3)).toSeconds());
+    aim.values().forEach(p -> assertTrue(p.members().contains(id(3))));
+    run(161);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(2), id(4)), p.members()));
   }
 
   @Test
