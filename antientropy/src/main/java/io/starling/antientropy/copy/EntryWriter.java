@@ -174,11 +174,6 @@ final class EntryWriter {
     removeForgotten(all);
   }
 
-  void replayed(Write.Put put) {
-    entries.putAll(entries.steps(put.entries()));
-    removeForgotten(put.entries());
-  }
-
   private void removeForgotten(List<KeyedEntry> written) {
     for (KeyedEntry each : written) {
       if (each.entry().version().equals(Version.ZERO)) {

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * journal, then into store, tree and counts together.
  *
  * <p><b>What is replayed is what happened.</b> Only changes that are made are journalled, with what
- * they changed, and {@link #replayed} makes them again in the same order, whatever is held. So
- * replaying from any point before the state of the store, however often, ends at the state of the
- * journal's end.
+ * they changed, and a replay makes them again in the same order, whatever is held. So replaying
+ * from any point before the state of the store, however often, ends at the state of the journal's
+ * end.
  *
  * <p><b>The floor</b> is in the journal but not in the store: whoever cuts the journal first stores
  * {@link #floor()} and gives it to the next {@link #open}.
@@ -258,28 +258,6 @@ public final class SegmentCopy {
   /** Forgets everything, floor included. */
   public void reset() {
     journal.appendReset();
-    replayedReset();
-  }
-
-  /** Makes a change again that the journal holds, after an unclean stop. */
-  public void replayed(Write write) {
-    switch (write) {
-      case Write.Put put -> writer.replayed(put);
-      case Write.Floor laid -> lay(laid.version());
-      case Write.Purge purge -> {
-        drop(purge);
-        finishPurge();
-      }
-    }
-  }
-
-  /** Forgets a key again, as the journal says. */
-  public void replayedRemoval(Key key) {
-    entries.remove(key);
-  }
-
-  /** Forgets everything again, as the journal says. */
-  public void replayedReset() {
     entries.clear();
     sweep.cancel();
     floor = Version.ZERO;

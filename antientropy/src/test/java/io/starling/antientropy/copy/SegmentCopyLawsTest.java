@@ -73,8 +73,7 @@ class SegmentCopyLawsTest {
       step(random, copy, store, i);
       copy.finishPurge();
     }
-    SegmentCopy again = SegmentCopy.open(0, recovered, new FakeLog(), floorAtCut);
-    log.replay(cut, again);
+    SegmentCopy again = log.recover(cut, recovered, floorAtCut);
     assertEquals(store.content(), recovered.content());
     assertEquals(copy.root(), again.root());
   }

@@ -101,8 +101,7 @@ class SegmentCopyTest {
     assertEquals(records + lost.size(), log.size(), "a full journal must not split a repair");
     assertNull(copy.get(key(0)));
     assertEquals(intact.root(), copy.root());
-    SegmentCopy restarted = SegmentCopy.open(7, new FakeStore(), new FakeLog(), Version.ZERO);
-    log.replay(0, restarted);
+    SegmentCopy restarted = log.recover(0, new FakeStore(), Version.ZERO);
     assertEquals(intact.root(), restarted.root());
   }
 
@@ -283,9 +282,7 @@ class SegmentCopyTest {
   }
 
   private long replayed() {
-    SegmentCopy again = SegmentCopy.open(7, new FakeStore(), new FakeLog(), Version.ZERO);
-    log.replay(0, again);
-    return again.root();
+    return log.recover(0, new FakeStore(), Version.ZERO).root();
   }
 
   @Test

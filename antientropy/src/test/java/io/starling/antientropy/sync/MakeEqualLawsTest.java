@@ -228,8 +228,7 @@ class MakeEqualLawsTest {
       assertEquals(sourceStore.content(), targetStore.content());
       assertEquals(copy.floor(), other.floor());
       assertEquals(copy.root(), other.root());
-      SegmentCopy recovered = SegmentCopy.open(0, new FakeStore(), new FakeLog(), Version.ZERO);
-      targetLog.replay(0, recovered);
+      SegmentCopy recovered = targetLog.recover(0, new FakeStore(), Version.ZERO);
       assertEquals(other.root(), recovered.root());
     }
   }

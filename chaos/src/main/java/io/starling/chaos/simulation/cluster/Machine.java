@@ -294,8 +294,11 @@ public final class Machine implements SimulatedDisk.Observer {
     disk.storeAtRest(new SegmentRecord(record.chain(), record.marks().asSuspect()));
   }
 
-  /** The process dies, as by kill -9. */
+  /** The process dies, as by kill -9; or stops as planned, if it has announced that. */
   public void crash() {
+    if (stopping && process != null && !isPaused()) {
+      disk.stopProcess();
+    }
     end();
     disk.lostProcess();
     context.post().hungUp(id);

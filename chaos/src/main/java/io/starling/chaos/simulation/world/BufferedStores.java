@@ -1,5 +1,8 @@
 package io.starling.chaos.simulation.world;
 
+import io.starling.node.disk.FloorRecords;
+import io.starling.node.disk.JournalReplay;
+import io.starling.node.disk.LoadRecords;
 import io.starling.storage.buffer.BufferAllowance;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Key;
@@ -10,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** The stores of one process, behind the server's {@link WriteBehind}. */
 public final class BufferedStores {
@@ -33,12 +36,23 @@ public final class BufferedStores {
 
   private static final long PERIOD_NANOS = 3_000_000_000L;
 
+  /** The least time between two checkpoints, by process. One process in four makes none. */
+  private static final long[] CHECKPOINT_NANOS = {0, 300_000_000, 3_000_000_000L, Long.MAX_VALUE};
+
+  private static final int MEMORY_DOUBLINGS = 24;
+
+  /** Of the entries of a damaged store one of at most so many is damaged. */
+  private static final int DAMAGED_ONE_OF = 100;
+
   private final SimulatedDisk disk;
   private final EventQueue queue;
   private final SimulatedDisk.Observer node;
   private final WriteBehind buffer;
   private final TreeMap<Integer, SimulatedStore> maps = new TreeMap<>();
+  private final TreeMap<Integer, SimulatedStore> unopened = new TreeMap<>();
+  private final TreeMap<Integer, Long> drained = new TreeMap<>();
   private final BufferAllowance allowance;
+  private final long checkpointNanos;
   private boolean ended;
   private boolean syncsMaps;
 
@@ -50,6 +64,7 @@ public final class BufferedStores {
     int drawn = random.nextInt(SYNC_BYTES_DOUBLINGS * SHARES.length * JOURNAL_RECORDS_DOUBLINGS);
     long syncAt = (long) SYNC_BYTES_MIN << (drawn % SYNC_BYTES_DOUBLINGS);
     drawn /= SYNC_BYTES_DOUBLINGS;
+    this.checkpointNanos = CHECKPOINT_NANOS[(drawn / SHARES.length) % CHECKPOINT_NANOS.length];
     this.allowance =
         new BufferAllowance(SHARES[drawn % SHARES.length], 1L << (drawn / SHARES.length));
     long delayAt = DELAY_FACTOR * syncAt;
@@ -60,9 +75,47 @@ public final class BufferedStores {
             queue.nowNanos());
   }
 
-  /** Creates the empty store of a segment. */
-  SegmentStore create(int segment) {
-    return add(segment, newMap(segment, null));
+  /** Opens the maps that earlier processes left, and replays the journal over them. */
+  void recover(SimulatedJournal journal, JournalNotes notes, SortedMap<Integer, StorePages> pages) {
+    pages.forEach((segment, each) -> unopened.put(segment, newMap(segment, each)));
+    JournalReplay replay =
+        new JournalReplay(journal, unopened, new FloorRecords(disk, notes), new LoadRecords(notes));
+    replay.check(/* replays= */ true);
+    // From one pass for each store to one for all.
+    replay.apply(1L << (journal.position() % MEMORY_DOUBLINGS));
+    long unused = notes.sync();
+  }
+
+  /** The store of a segment, which is created if there is none. */
+  SegmentStore open(int segment, StorePages pages) {
+    SimulatedStore map = maps.containsKey(segment) ? maps.get(segment) : unopened.remove(segment);
+    if (map == null) {
+      map = newMap(segment, pages);
+    }
+    maps.put(segment, map);
+    return buffer.open(segment, map);
+  }
+
+  long checkpointNanos() {
+    return checkpointNanos;
+  }
+
+  long appliedPosition() {
+    return buffer.appliedPosition();
+  }
+
+  /** The positions up to which the stores that were drained since the last call lack nothing. */
+  SortedMap<Integer, Long> takeDrained() {
+    SortedMap<Integer, Long> taken = new TreeMap<>(drained);
+    drained.clear();
+    return taken;
+  }
+
+  /** Writes back the buffers of some segments, as a stop does. The journal must be synced. */
+  void writeBack(Predicate<Integer> inTime) {
+    buffer.stop();
+    buffer.flush(
+        buffer.backlog().stream().map(WriteBehind.Backlog::segment).filter(inTime).toList());
   }
 
   /** A new store that is filled past the journal, and that no loop has yet. */
@@ -89,7 +142,7 @@ public final class BufferedStores {
     return new Prepared(newMap(segment, pages), pages);
   }
 
-  private SimulatedStore newMap(int segment, @Nullable StorePages pages) {
+  private SimulatedStore newMap(int segment, StorePages pages) {
     return new SimulatedStore(
         pages,
         key -> {
@@ -101,17 +154,15 @@ public final class BufferedStores {
   }
 
   SegmentStore add(int segment, Prepared prepared) {
-    return add(segment, prepared.map);
-  }
-
-  private SegmentStore add(int segment, SimulatedStore map) {
     drop(segment);
-    maps.put(segment, map);
-    return buffer.open(segment, map);
+    maps.put(segment, prepared.map);
+    return buffer.open(segment, prepared.map);
   }
 
   void drop(int segment) {
     maps.remove(segment);
+    unopened.remove(segment);
+    drained.remove(segment);
     buffer.drop(segment);
   }
 
@@ -134,6 +185,12 @@ public final class BufferedStores {
   boolean isMapped(int segment, Write.KeyedEntry written) {
     SimulatedStore map = maps.get(segment);
     return map != null && map.holds(written);
+  }
+
+  boolean damage(RandomGenerator chance) {
+    List<SimulatedStore> open = maps();
+    return !open.isEmpty()
+        && open.get(chance.nextInt(open.size())).damage(chance, chance.nextInt(1, DAMAGED_ONE_OF));
   }
 
   /** Damages the matching entries that have reached their maps. */
@@ -209,6 +266,7 @@ public final class BufferedStores {
     /** The disk takes as long as a sync for the pages of every fourth segment. */
     @Override
     public void drained(WriteBehind.Drained store) {
+      drained.put(store.segment(), store.position());
       if (allowance.share() > 0 && store.segment() % 4 == 0 && !syncsMaps) {
         syncsMaps = true;
         disk.whenFileMade(() -> syncsMaps = false);

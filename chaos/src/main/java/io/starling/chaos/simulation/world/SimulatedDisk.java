@@ -4,10 +4,13 @@ import io.starling.antientropy.copy.DetachedCopy;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.sync.CopyWorker;
 import io.starling.gossip.lineage.LineageRecord;
+import io.starling.node.disk.FloorRecords;
+import io.starling.node.disk.LoadRecords;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreFullException;
@@ -31,10 +34,8 @@ import org.jspecify.annotations.Nullable;
  * cache and survives. Power loss takes the journal back to some point behind its last sync; pages
  * of the stores may be ahead of it then, for the system writes them when it likes.
  *
- * <p>A store that is filled past the journal has pages of its own ({@link StorePages}). They
- * outlive a process; power loss takes what was not synced. What the journal still says of an
- * earlier store of that segment is done to them again, unless it is noted, on disk, that it is
- * void.
+ * <p>Each store has pages of its own ({@link StorePages}). A {@link SimulatedCheckpoint} syncs them
+ * and cuts the journal, and a start runs the server's replay over them.
  *
  * <p>A full disk refuses what would make the journal longer and new copies; records wait for room.
  */
@@ -42,30 +43,24 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** How long records wait before they look for room again. */
   private static final long ROOM_NANOS = 10_000_000;
 
-  /** Of the entries of a damaged store one of at most so many is damaged. */
-  private static final int DAMAGED_ONE_OF = 100;
-
   /**
    * Something that becomes durable with the next sync.
    *
    * @param journal whether the journal does as well
+   * @param pages makes those of a store durable
    */
   private record Request(
-      @Nullable SegmentRecord record,
-      boolean journal,
-      @Nullable StoredPages pages,
-      Runnable then) {}
-
-  /** Pages as they were when they were to be synced, and the journal. */
-  private record StoredPages(StorePages pages, int length, int journalPosition) {}
+      @Nullable SegmentRecord record, boolean journal, @Nullable Runnable pages, Runnable then) {}
 
   private final EventQueue queue;
   private final RandomGenerator random;
   private final Observer observer;
   private final SimulatedWorker worker;
-  private List<DiskRecord> journal = new ArrayList<>();
+  private SimulatedJournal journal = new SimulatedJournal();
+  private JournalNotes notes = new JournalNotes(journal);
+  private @Nullable SimulatedCheckpoint checkpoint;
+  private long checkpointBegunNanos;
   private SortedMap<Integer, SegmentRecord> records = new TreeMap<>();
-  private SortedSet<Integer> copies = new TreeSet<>();
   private SortedMap<Integer, StorePages> pagesBySegment = new TreeMap<>();
   private BufferedStores stores;
   private List<Request> waiting = new ArrayList<>();
@@ -74,8 +69,8 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** What the next sync covers, if it is settled already. */
   private List<Request> behindJournal = new ArrayList<>();
 
-  private int syncedLength;
-  private int underWayLength;
+  private long syncedLength;
+  private long underWayLength;
   private long session;
   private long latencyMaxNanos;
   private boolean full;
@@ -114,6 +109,23 @@ public final class SimulatedDisk implements WriteAheadLog {
     syncAtOnce();
     stores.close();
     stores = new BufferedStores(this, queue, observer, random);
+    stores.recover(journal, notes, pagesBySegment);
+  }
+
+  /** The process stops as planned, and has the time to write back about half of its buffers. */
+  public void stopProcess() {
+    syncAtOnce();
+    stores.writeBack(segment -> (segment + length()) % 2 == 0);
+    new SimulatedCheckpoint(stores, pagesBySegment.values()).runAtOnce(journal, notes);
+  }
+
+  private FloorRecords floors() {
+    return new FloorRecords(this, notes);
+  }
+
+  /** The number of records that checkpoints have cut from the journal. */
+  public long cutLength() {
+    return journal.firstPosition();
   }
 
   /** The stores of the latest process. */
@@ -162,32 +174,32 @@ public final class SimulatedDisk implements WriteAheadLog {
   public long append(int segment, Write write) {
     needRoom();
     observer.appended(segment, write);
-    return append(new DiskRecord.Written(segment, write));
+    return append(new JournalRecord.Written(segment, write));
   }
 
   @Override
   public long appendRemoval(int segment, Key key) {
-    return append(new DiskRecord.Removed(segment, key));
+    return append(new JournalRecord.Removed(segment, key));
   }
 
   @Override
   public long appendReset(int segment) {
-    return append(new DiskRecord.Reset(segment));
+    return append(new JournalRecord.Reset(segment));
   }
 
-  private long append(DiskRecord entry) {
+  private long append(JournalRecord entry) {
     needRoom();
     StorePages pages = pagesBySegment.get(entry.segment());
     if (pages != null) {
       pages.journalled();
     }
     journal.add(entry);
-    return journal.size();
+    return journal.position();
   }
 
   /** The position of the last record of the journal. */
   public long length() {
-    return journal.size();
+    return journal.position();
   }
 
   /** Whether the journal is synced up to a position. */
@@ -220,7 +232,7 @@ public final class SimulatedDisk implements WriteAheadLog {
 
   /** Rises whenever the journal or the record of a segment is written. */
   public long changeCount() {
-    return journal.size() + recordsStored;
+    return journal.position() + recordsStored;
   }
 
   /** The longest sync that has ended since the last call, or is still running. */
@@ -232,14 +244,14 @@ public final class SimulatedDisk implements WriteAheadLog {
   }
 
   public DiskImage snapshot() {
-    return new DiskImage(journal, records, copies, pagesBySegment, lineage);
+    return new DiskImage(journal, notes, records, pagesBySegment, lineage);
   }
 
   /** Returns to a snapshot, once; no process may run. */
   public void restore(DiskImage image) {
-    journal = new ArrayList<>(image.journal);
+    journal = image.journal;
+    notes = image.notes;
     records = image.records;
-    copies = image.copies;
     pagesBySegment = image.pages;
     lineage = image.lineage();
     syncAtOnce();
@@ -248,12 +260,16 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** Makes durable what the store of a segment holds past the journal. */
   public void store(int segment, Runnable then) {
     StorePages pages = pagesBySegment.get(segment);
-    request(
-        new Request(
-            null,
-            /* journal= */ true,
-            pages == null ? null : new StoredPages(pages, pages.length(), journal.size()),
-            then));
+    int length = pages == null ? 0 : pages.length();
+    long position = length();
+    Runnable sync =
+        () -> {
+          if (pages != null) {
+            pages.synced(length);
+            new LoadRecords(notes).note(segment, position);
+          }
+        };
+    request(new Request(null, /* journal= */ true, sync, then));
   }
 
   /** Makes the journal durable as it is now. */
@@ -274,7 +290,13 @@ public final class SimulatedDisk implements WriteAheadLog {
     if (underWay.isEmpty()) {
       split();
     }
-    underWayLength = underWay.stream().anyMatch(Request::journal) ? journal.size() : syncedLength;
+    underWayLength = syncsJournal(underWay) ? length() : syncedLength;
+    if (syncsJournal(underWay)
+        && checkpoint == null
+        && queue.nowNanos() - checkpointBegunNanos >= stores.checkpointNanos()) {
+      checkpointBegunNanos = queue.nowNanos();
+      checkpoint = new SimulatedCheckpoint(stores, pagesBySegment.values());
+    }
     long begunIn = session;
     syncBegunNanos = queue.nowNanos();
     queue.after(
@@ -284,6 +306,10 @@ public final class SimulatedDisk implements WriteAheadLog {
             endSync();
           }
         });
+  }
+
+  private static boolean syncsJournal(List<Request> requests) {
+    return requests.stream().anyMatch(Request::journal);
   }
 
   private void split() {
@@ -308,6 +334,9 @@ public final class SimulatedDisk implements WriteAheadLog {
     syncedLength = Math.max(syncedLength, underWayLength);
     List<Request> done = underWay;
     underWay = new ArrayList<>();
+    if (checkpoint != null && syncsJournal(done) && checkpoint.goOn(journal, notes, syncedLength)) {
+      checkpoint = null;
+    }
     if (full) {
       waiting.addAll(0, behindJournal);
       behindJournal = new ArrayList<>();
@@ -322,15 +351,14 @@ public final class SimulatedDisk implements WriteAheadLog {
   }
 
   private void store(Request request) {
-    StoredPages stored = request.pages;
-    if (stored != null) {
-      stored.pages.synced(stored.length, stored.journalPosition);
+    if (request.pages != null) {
+      request.pages.run();
     }
     SegmentRecord record = request.record;
     if (record != null) {
       records.put(record.chain().known().segment(), record);
       recordsStored++;
-      pagesBySegment.values().forEach(StorePages::notesSynced);
+      notes.syncBehind(syncedLength);
     }
   }
 
@@ -349,12 +377,14 @@ public final class SimulatedDisk implements WriteAheadLog {
     behindJournal = new ArrayList<>();
     waiting = new ArrayList<>();
     stores.end();
+    checkpoint = null;
+    notes.lostProcess();
     pagesBySegment.values().forEach(StorePages::lostProcess);
   }
 
   /** The system has written all of the journal, though nobody has asked for it. */
   public void syncAtOnce() {
-    syncedLength = journal.size();
+    syncedLength = journal.position();
   }
 
   /**
@@ -367,20 +397,13 @@ public final class SimulatedDisk implements WriteAheadLog {
   public SortedSet<Integer> lostPower(boolean withPages) {
     lostProcess();
     pagesBySegment.values().forEach(pages -> pages.lostPower(random));
-    int kept = syncedLength + random.nextInt(journal.size() - syncedLength + 1);
-    List<DiskRecord> tail = journal.subList(kept, journal.size());
-    List<DiskRecord> lost = List.copyOf(tail);
-    tail.clear();
-    TreeSet<Integer> torn = new TreeSet<>();
-    if (withPages) {
-      PowerLossPages pages = new PowerLossPages(stores, random);
-      lost.forEach(record -> pages.write(record, journal, torn));
-      // A start also finds entries torn that the replay then restores.
-      copies.stream()
-          .filter(segment -> random.nextInt(PowerLossPages.FATES) == 0)
-          .forEach(torn::add);
-    }
-    syncedLength = journal.size();
+    int unsynced = Math.toIntExact(length() - syncedLength);
+    List<JournalRecord> lost = journal.loseFrom(syncedLength + random.nextInt(unsynced + 1));
+    SortedSet<Integer> torn =
+        withPages
+            ? new PowerLossPages(stores, random).write(lost, journal, copies())
+            : new TreeSet<>();
+    syncedLength = journal.position();
     return torn;
   }
 
@@ -396,47 +419,35 @@ public final class SimulatedDisk implements WriteAheadLog {
 
   /** Whether there is a copy of a segment, an empty one included. */
   public boolean hasCopy(int segment) {
-    return copies.contains(segment);
+    return pagesBySegment.containsKey(segment);
   }
 
   /** The segments of which there are copies. */
   public Collection<Integer> copies() {
-    return List.copyOf(copies);
+    return List.copyOf(pagesBySegment.keySet());
   }
 
-  /** Opens a copy as the journal tells it. */
+  /** Opens the copy of a segment, or an empty one. */
   public SegmentCopy openCopy(int segment, Version floor) {
-    if (!copies.contains(segment)) {
-      needRoom();
-      copies.add(segment);
-    }
-    SegmentStore store = stores.create(segment);
-    store.writeThrough(true);
     StorePages pages = pagesBySegment.get(segment);
-    if (pages != null) {
-      pages.replayInto(store);
+    if (pages == null) {
+      needRoom();
+      pages = new StorePages();
+      pages.journalled();
+      pagesBySegment.put(segment, pages);
     }
-    SegmentCopy copy = SegmentCopy.open(segment, store, this, floor);
-    for (int i = 0; i < journal.size(); i++) {
-      DiskRecord entry = journal.get(i);
-      if (entry.segment() == segment && (pages == null || !pages.isVoid(i))) {
-        entry.replayInto(copy);
-      }
-    }
-    store.writeThrough(false);
-    return copy;
+    SegmentStore store = stores.open(segment, pages);
+    return SegmentCopy.open(segment, store, floors(), floors().floorOf(segment, floor));
   }
 
   /**
-   * Damages some entries of one store: a bit has flipped. The journal is whole, so that it is over
+   * Damages some entries of one store: a bit has flipped. Its pages are whole, so that it is over
    * with the process.
    *
    * @return false if there is nothing to damage
    */
   public boolean damage(RandomGenerator chance) {
-    List<SimulatedStore> open = stores.maps();
-    return !open.isEmpty()
-        && open.get(chance.nextInt(open.size())).damage(chance, chance.nextInt(1, DAMAGED_ONE_OF));
+    return stores.damage(chance);
   }
 
   /** Whether there are entries that cannot be read, found or not. */
@@ -468,20 +479,18 @@ public final class SimulatedDisk implements WriteAheadLog {
 
   /** Takes a copy that is filled past the journal; the ordinary one if there is a copy. */
   public SegmentCopy adopt(int segment, BufferedStores.Prepared store, DetachedCopy filled) {
-    if (copies.contains(segment)) {
+    if (hasCopy(segment) || !floors().floorOf(segment, Version.ZERO).equals(Version.ZERO)) {
       return openCopy(segment, Version.ZERO);
     }
     needRoom();
-    copies.add(segment);
     pagesBySegment.put(segment, store.pages());
-    return filled.attach(segment, stores.add(segment, store), this);
+    return filled.attach(segment, stores.add(segment, store), floors());
   }
 
   /** Deletes a copy. */
   public void dropCopy(int segment) {
-    if (copies.contains(segment)) {
-      long unused = appendReset(segment);
-      copies.remove(segment);
+    if (hasCopy(segment)) {
+      long unused = floors().appendReset(segment);
       pagesBySegment.remove(segment);
       stores.drop(segment);
     }

@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store whose entries can be damaged: they then fail to be read, and a scan passes over them; or,
- * if nobody checks, they are as good as never written. One that is filled past the journal tells
- * its pages of what the journal is not told.
+ * if nobody checks, they are as good as never written. It tells its pages of each change.
  */
 final class SimulatedStore implements SegmentStore {
-  private final @Nullable StorePages pages;
+  private final StorePages pages;
   private final Consumer<Key> passedOver;
   private final boolean checks;
   private final HeapSegmentStore entries = new HeapSegmentStore();
   private final TreeSet<Key> damaged = new TreeSet<>();
 
   /**
-   * @param pages null if all that is in it is in the journal as well
+   * @param pages have the first entries, if any
    * @param passedOver told of damaged entries that a scan meets
    * @param checks whether damage is noticed
    */
-  SimulatedStore(@Nullable StorePages pages, Consumer<Key> passedOver, boolean checks) {
+  SimulatedStore(StorePages pages, Consumer<Key> passedOver, boolean checks) {
     this.pages = pages;
     this.passedOver = passedOver;
     this.checks = checks;
+    pages.replayInto(entries);
   }
 
   /** Damages about one entry of so many, at least one; false if there is none. */
@@ -88,12 +88,6 @@ final class SimulatedStore implements SegmentStore {
     }
   }
 
-  private void tell(Consumer<SegmentStore> change) {
-    if (pages != null) {
-      pages.changed(change);
-    }
-  }
-
   @Override
   public @Nullable Entry get(Key key) {
     requireSound(key);
@@ -110,21 +104,21 @@ final class SimulatedStore implements SegmentStore {
   public void put(Key key, Entry entry) {
     entries.put(key, entry);
     damaged.remove(key);
-    tell(store -> store.put(key, entry));
+    pages.changed(store -> store.put(key, entry));
   }
 
   @Override
   public void remove(Key key) {
     entries.remove(key);
     damaged.remove(key);
-    tell(store -> store.remove(key));
+    pages.changed(store -> store.remove(key));
   }
 
   @Override
   public void clear() {
     entries.clear();
     damaged.clear();
-    tell(SegmentStore::clear);
+    pages.changed(SegmentStore::clear);
   }
 
   @Override

@@ -7,16 +7,14 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * What was done to one store that was filled past the journal, in order. It outlives the process.
- * What was not synced when power fails may be there or not, each change for itself; what the
- * journal holds as well is there again as far as the journal is.
+ * What was done to one store, in order. It outlives the process. What was written past the journal
+ * and not synced when power fails may be there or not, each change for itself. What the journal
+ * holds as well is lost unless it was synced, so that the replay has to restore it.
  */
 final class StorePages {
   private final List<Change> changes = new ArrayList<>();
   private boolean passesJournal = true;
   private int synced;
-  private int notedVoid;
-  private int voidBefore;
 
   private record Change(Consumer<SegmentStore> change, boolean isJournalled) {}
 
@@ -34,23 +32,9 @@ final class StorePages {
     return changes.size();
   }
 
-  /**
-   * The first changes are on disk. What the journal held at a position is void, as soon as that is
-   * on disk, too.
-   */
-  void synced(int length, int journalPosition) {
+  /** The first changes are on disk. */
+  void synced(int length) {
     synced = Math.max(synced, length);
-    notedVoid = Math.max(notedVoid, journalPosition);
-  }
-
-  /** Notes are on disk. */
-  void notesSynced() {
-    voidBefore = notedVoid;
-  }
-
-  /** Whether a record of the journal is of an earlier store. */
-  boolean isVoid(int journalIndex) {
-    return journalIndex < voidBefore;
   }
 
   /** A copy of what would outlive the process now. */
@@ -58,14 +42,12 @@ final class StorePages {
     StorePages copy = new StorePages();
     copy.changes.addAll(changes);
     copy.synced = synced;
-    copy.voidBefore = voidBefore;
     copy.lostProcess();
     return copy;
   }
 
   void lostProcess() {
     passesJournal = false;
-    notedVoid = voidBefore;
     unsynced().removeIf(Change::isJournalled);
   }
 
