@@ -242,7 +242,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: starling, instance: a}
             exp_annotations:
-              summary: "The clock of a is -3 s off; the node uses the majority's time."
+              summary: "The clock of a is -3 s off; starling status shows which time the node uses."
 
   - interval: 1m
     input_series:

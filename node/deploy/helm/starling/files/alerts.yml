@@ -96,7 +96,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The clock of {{ $labels.instance }} is {{ $value }} s off; the node uses the majority's time."
+          summary: "The clock of {{ $labels.instance }} is {{ $value }} s off; starling status shows which time the node uses."
 
       - alert: StarlingNodeAtRisk
         expr: starling_failure_risk > 0.5

@@ -265,6 +265,7 @@ public final class Simulation {
   private boolean hasSeenEnough() {
     return (isUsedEnough() || isFoundingOverdue())
         && faults.count() >= FAULTS_MIN
+        && !faults.isOneLasting()
         && (!setup.changesLayout() || queue.nowNanos() >= RULES_RUN_MIN.toNanos());
   }
 

@@ -10,10 +10,16 @@ import java.util.List;
  * @param signs how bad each sign of a coming failure is, 0 to 1, at most {@link #SIGNS_MAX}; what a
  *     place means is agreed upon by those who judge them
  * @param silent members that do not answer its pings, at most {@link #SILENT_MAX}
- * @param clockOffsetMillis by how much its clock is ahead while it is outvoted; otherwise 0
+ * @param clockOffsetMillis by how much its clock is ahead of the time that it uses; otherwise 0
+ * @param clockDisputed whether it uses its own clock, and the offset is that from a peer's
  */
 public record HealthReport(
-    float risk, List<Float> signs, Ailment ailment, List<NodeId> silent, long clockOffsetMillis) {
+    float risk,
+    List<Float> signs,
+    Ailment ailment,
+    List<NodeId> silent,
+    long clockOffsetMillis,
+    boolean clockDisputed) {
 
   public static final int SILENT_MAX = 16;
 
@@ -35,6 +41,6 @@ public record HealthReport(
 
   /** Of a node in which its peers see nothing wrong. */
   public HealthReport(float risk, List<Float> signs) {
-    this(risk, signs, Ailment.NONE, List.of(), 0);
+    this(risk, signs, Ailment.NONE, List.of(), 0, false);
   }
 }

@@ -85,6 +85,7 @@ final class ReportCodec {
                 .flatMap(node -> Stream.of(node.high(), node.low()))
                 .toList())
         .setClockOffsetMillis(report.health().clockOffsetMillis())
+        .setClockDisputed(report.health().clockDisputed())
         .addAllHeaviest(report.heaviest().stream().map(ReportCodec::encode).toList())
         .build();
   }
@@ -190,7 +191,12 @@ final class ReportCodec {
             .findAny()
             .orElse(Ailment.NONE);
     return new HealthReport(
-        wire.getRisk(), wire.getSignsList(), ailment, silent, wire.getClockOffsetMillis());
+        wire.getRisk(),
+        wire.getSignsList(),
+        ailment,
+        silent,
+        wire.getClockOffsetMillis(),
+        wire.getClockDisputed());
   }
 
   private static int number(Ailment ailment) {

@@ -48,6 +48,7 @@ public enum Invariant {
   I43("a field of a hash lasts until its deadline, and never returns"),
   I44("with isolate-mset, two MSETs whose outcomes are known leave no mix"),
   I45("a node disowns its copies only if its disk was rolled back"),
+  I46("a clock that was found wrong never sets the time, and nodes that meet use one time"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

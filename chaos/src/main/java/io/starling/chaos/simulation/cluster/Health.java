@@ -9,6 +9,7 @@ import io.starling.node.replication.Replica;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.keyspace.DatabaseMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,26 @@ public final class Health {
         return complaint;
       }
     }
-    return whyIsRoomGranted();
+    Complaint complaint = whyIsRoomGranted();
+    return complaint == null ? whyNotOneTime() : complaint;
+  }
+
+  /** A clock may still be wrong, and a wrong one may have prevailed (I46). */
+  private @Nullable Complaint whyNotOneTime() {
+    if (!cluster.character().keepsClocksRight()) {
+      return null;
+    }
+    LongSummaryStatistics errors =
+        cluster.machines().stream()
+            .filter(machine -> machine.process() != null)
+            .mapToLong(machine -> machine.time().errorMillis())
+            .summaryStatistics();
+    long apartMillis = errors.getMax() - errors.getMin();
+    return apartMillis <= MachineTime.OFF_MILLIS
+        ? null
+        : new Complaint(
+            InvariantViolatedException.NO_SEGMENT,
+            () -> "nodes use times that are " + apartMillis + " ms apart");
   }
 
   /** What large requests have left behind (I37); null if nothing. */

@@ -8,7 +8,6 @@ import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.events.MaintenanceWindow;
-import io.starling.node.ping.ClusterTime;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.Now;
@@ -32,9 +31,8 @@ public final class Machine implements SimulatedDisk.Observer {
   private final RandomGenerator random;
   private final TreeMap<Integer, List<Write>> writesOfCommand = new TreeMap<>();
   private final TreeMap<Integer, Journalled> newestWrites = new TreeMap<>();
+  private final MachineTime time;
   private SkewedClock clock;
-  private ClusterTime clusterTime = new ClusterTime(0);
-  private long wrongMillis;
   private boolean rolledBack;
   private SimulatedDisk disk;
   private PrefixWatch prefixes;
@@ -59,6 +57,7 @@ public final class Machine implements SimulatedDisk.Observer {
     this.context = context;
     this.random = random;
     this.clock = newClock();
+    this.time = new MachineTime(this, context);
     this.disk = newDisk();
     this.id = newId();
     this.prefixes = new PrefixWatch(this, context.witness().prefixes());
@@ -114,6 +113,9 @@ public final class Machine implements SimulatedDisk.Observer {
   /** Somebody sets its wall clock. */
   public void jumpWall(long millis) {
     clock.jumpWall(millis);
+    if (Math.abs(millis) > MachineTime.OFF_MILLIS) {
+      context.witness().wallClocks().loseTrueTime();
+    }
     context.witness().wallClocks().isOff(clock.wallOffsetMillis());
   }
 
@@ -208,43 +210,18 @@ public final class Machine implements SimulatedDisk.Observer {
 
   /** The times that its process goes by. */
   Now now() {
-    Now own = ownNow();
-    long millis = clusterTime.wallMillis(own.monotonicNanos(), own.wallMillis());
-    // What a majority corrects is no part of the precision that clients may expect.
-    boolean excused = wrongMillis != 0 && clusterTime.hasMajority() && millis == own.wallMillis();
-    if (!excused) {
-      long trueMillis = SkewedClock.WALL_ORIGIN_MILLIS + queue().nowNanos() / 1_000_000;
-      context.witness().wallClocks().isOff(millis - trueMillis);
-    }
-    return millis == own.wallMillis() || !context.sabotage().followsMajorityTime()
-        ? own
-        : new Now(own.monotonicNanos(), millis);
+    return time.now();
   }
 
-  Now ownNow() {
-    Now read = clock.at(queue().nowNanos());
-    return wrongMillis == 0
-        ? read
-        : new Now(read.monotonicNanos(), read.wallMillis() + wrongMillis);
-  }
-
-  public ClusterTime clusterTime() {
-    return clusterTime;
-  }
-
-  /** Its wall clock is off by so much more, until its process ends; 0 corrects it. */
-  public void setWrongClock(long millis) {
-    wrongMillis = millis;
-  }
-
-  public boolean hasWrongClock() {
-    return wrongMillis != 0;
+  public MachineTime time() {
+    return time;
   }
 
   /** The process dies, and the disk returns to a snapshot that was taken while one ran. */
   public void rollBack(DiskImage image) {
     crash();
     disk.restore(image);
+    time.diskReplaced();
     rolledBack = true;
     suspect = false;
     torn.clear();
@@ -279,7 +256,7 @@ public final class Machine implements SimulatedDisk.Observer {
     suspect = false;
     torn.clear();
     disk.startProcess();
-    clusterTime = new ClusterTime(ownNow().monotonicNanos());
+    time.processStarted();
     prefixes = new PrefixWatch(this, context.witness().prefixes());
     NodeProcess started = new NodeProcess(this, context, incarnations++, everRan, random);
     process = started;
@@ -322,6 +299,7 @@ public final class Machine implements SimulatedDisk.Observer {
     disk.lostProcess();
     disk.stores().close();
     disk = newDisk();
+    time.diskReplaced();
     wipes++;
     id = newId();
     everRan = false;
@@ -334,6 +312,7 @@ public final class Machine implements SimulatedDisk.Observer {
     pausedUntilNanos = queue().nowNanos() + nanos;
     if (!context.sabotage().clockCountsPauses()) {
       clock.loseTime(nanos);
+      context.witness().wallClocks().loseTrueTime();
     }
     context.witness().ups().down(id, queue().nowNanos());
     queue().after(nanos, this::noteIfUp);
@@ -358,8 +337,7 @@ public final class Machine implements SimulatedDisk.Observer {
       context.witness().ups().down(id, queue().nowNanos());
     }
     stopping = false;
-    wrongMillis = 0;
-    clusterTime = new ClusterTime(0);
+    time.processEnded();
     newestWrites.clear();
     resume();
   }

@@ -239,7 +239,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   @Override
   public PeerExperience compareWithPeers(Vitals own) {
     pings.setVitals(own);
-    return pings.experience(machine.ownNow());
+    return pings.experience(machine.time().ownNow());
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.starling.node.command.observe.WaiterId;
 import io.starling.node.control.maintenance.MaintenanceStatus;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
+import io.starling.node.ping.PingMessage;
 import io.starling.node.ping.Pings;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.replication.Replica;
@@ -109,7 +110,7 @@ public final class NodeProcess {
     this.pings =
         new Pings(
             machine.id(),
-            machine.clusterTime(),
+            machine.time().clusterTime(),
             (to, message) -> send(to, new PeerMessage.Ping(message)));
     this.lineage = new NodeLineage(machine, context, this, random.nextLong());
     this.control = new NodeControl(machine, context, incarnation, peers, shard, pings, random);
@@ -145,8 +146,16 @@ public final class NodeProcess {
   }
 
   private void ping() {
-    Now own = machine.ownNow();
+    Now own = machine.time().ownNow();
     pings.tick(peers.members(own.monotonicNanos()).stream().map(Member::nodeId).toList(), own);
+    machine.time().compared();
+  }
+
+  private void receivePing(NodeId from, PingMessage message) {
+    pings.receive(from, message, machine.time().ownNow());
+    if (message instanceof PingMessage.Pong pong) {
+      machine.time().heard(pong);
+    }
   }
 
   private void probe() {
@@ -248,7 +257,7 @@ public final class NodeProcess {
       case PeerMessage.Notice notice -> port.receive(notice.notice());
       case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
       case PeerMessage.Probe probe -> peers.heardOf(probe.heard(), now.monotonicNanos());
-      case PeerMessage.Ping ping -> pings.receive(from, ping.message(), machine.ownNow());
+      case PeerMessage.Ping ping -> receivePing(from, ping.message());
       case PeerMessage.LineageTable table -> lineage.receive(from, table.table());
       case PeerMessage.Assignment assignment -> exchange.onMessage(from, assignment.message());
     }

@@ -168,6 +168,11 @@ public record RunCharacter(
         large);
   }
 
+  /** Whether all wall clocks agree, except those that a fault makes wrong. */
+  public boolean keepsClocksRight() {
+    return wallOffMax.compareTo(CLOCKS_KEPT_RIGHT) <= 0;
+  }
+
   /** Whether nodes evict any keys, or those with a deadline. */
   public boolean mayEvict() {
     return memory.policy() != EvictionPolicy.NOEVICTION;

@@ -72,6 +72,11 @@ public interface Sabotage {
     return true;
   }
 
+  /** Whether a new process knows that an earlier one has found the wall clock wrong. */
+  default boolean remembersWrongClock() {
+    return true;
+  }
+
   /** Whether a change reaches its map only after its journal record is synced. */
   default boolean awaitsJournalSync() {
     return true;

@@ -42,11 +42,11 @@ public enum FaultKind {
   CLOCK_DRIFT,
   /** Somebody sets a wall clock. */
   WALL_CLOCK_JUMP,
-  /** One wall clock is far off for a while, and the others are a majority. */
+  /** A wall clock is far off for a while or for good, whatever else happens to its machine. */
   WRONG_CLOCK,
   /** A machine restarts from a snapshot of its disk that is some seconds old. */
   ROLLBACK,
-  /** One machine's disk, processor or network is slow for many seconds. */
+  /** One machine's disk, processor or network is slow for many seconds, or for over a minute. */
   SLOW_NODE,
   /** Two machines do not reach each other for many seconds. */
   CUT_LINK

@@ -131,6 +131,11 @@ public final class Faults {
     cluster.machines().forEach(machine -> machine.disk().stopWorkerFailures());
   }
 
+  /** Whether a fault is under way that must not be cut short. */
+  public boolean isOneLasting() {
+    return budget.isFaultLasting();
+  }
+
   /** How many faults there were, those that were left out among them. */
   public int count() {
     return leftOut + injected.values().stream().mapToInt(Integer::intValue).sum();

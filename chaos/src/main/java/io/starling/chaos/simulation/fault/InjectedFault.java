@@ -221,14 +221,13 @@ final class InjectedFault {
     queue.after(1 + random.nextLong(durationNanosMax), end);
   }
 
-  /** Ends all that is wrong. */
+  /** Ends all that is wrong, except clocks: a cluster must recover beside a wrong one. */
   static void heal(Cluster cluster) {
     cluster.network().heal();
     for (Machine machine : cluster.machines()) {
       machine.disk().setLatency(healthyLatencyNanos(cluster));
       machine.disk().setFull(false);
       machine.setShortOfMemory(false);
-      machine.setWrongClock(0);
       machine.resume();
       machine.start();
     }

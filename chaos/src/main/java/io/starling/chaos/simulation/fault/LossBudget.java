@@ -24,6 +24,7 @@ public final class LossBudget {
   private boolean wasInSync;
   private boolean closed;
   private long ailsUntilNanos;
+  private long lastsUntilNanos;
   private final TreeSet<NodeId> lossy = new TreeSet<>();
   private final int minority;
 
@@ -45,6 +46,19 @@ public final class LossBudget {
       ailsUntilNanos = cluster.queue().nowNanos() + nanos;
     }
     return allowed;
+  }
+
+  /** The run goes on until this time, so that a long fault is not cut short. */
+  void lastUntil(long nanos) {
+    lastsUntilNanos = nanos;
+  }
+
+  boolean hasHadLastingFault() {
+    return lastsUntilNanos > 0;
+  }
+
+  boolean isFaultLasting() {
+    return cluster.queue().nowNanos() < lastsUntilNanos;
   }
 
   boolean isActive() {

@@ -7,7 +7,6 @@ import io.starling.chaos.simulation.world.DiskImage;
 import io.starling.chaos.simulation.world.LinkQuality;
 import io.starling.gossip.lineage.Lineage;
 import io.starling.storage.id.NodeId;
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -21,17 +20,31 @@ record SickMachine(Cluster cluster, Machine machine, LossBudget budget, Splittab
 
   private static final long LONGEST_NANOS = 14 * SECOND;
 
-  /** Clocks that are further apart have no majority. */
-  private static final Duration WALL_OFF_MAX = Duration.ofMillis(100);
+  /** Well past the 40 s after which a slow node is evacuated. */
+  private static final long LASTING_NANOS = 70 * SECOND;
 
+  /** Such runs take several times as long. */
+  private static final int LASTING_ONE_IN = 8;
+
+  private static final int WRONG_CLOCKS_MAX = 2;
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  /** No two machines get the same error, with which they would rightly confirm each other. */
   boolean wrongClock() {
-    if (cluster.character().wallOffMax().compareTo(WALL_OFF_MAX) > 0
-        || !machine.clusterTime().hasMajority()
-        || cluster.machines().stream().anyMatch(Machine::hasWrongClock)) {
+    long wrong = cluster.machines().stream().filter(each -> each.time().isWrong()).count();
+    if (!cluster.character().keepsClocksRight()
+        || machine.time().isWrong()
+        || wrong >= WRONG_CLOCKS_MAX) {
       return false;
     }
-    machine.setWrongClock((random.nextBoolean() ? 1 : -1) * random.nextLong(3_000, 20_000));
-    afterAWhile(() -> machine.setWrongClock(0));
+    long millis =
+        (random.nextInt(4) == 0 ? HOUR_MILLIS : 0)
+            + 4_000L * (machine.index() + 1)
+            + random.nextLong(1_000);
+    machine.time().setWrong(random.nextBoolean() ? millis : -millis);
+    if (random.nextBoolean()) {
+      afterAWhile(() -> machine.time().setWrong(0));
+    }
     return true;
   }
 
@@ -77,22 +90,45 @@ record SickMachine(Cluster cluster, Machine machine, LossBudget budget, Splittab
   }
 
   boolean slowDown() {
-    if (!budget.mayAil(LONGEST_NANOS)) {
+    boolean lasts = random.nextInt(LASTING_ONE_IN) == 0 && !budget.hasHadLastingFault();
+    long nanos = lasts ? LASTING_NANOS : aWhile();
+    if (!budget.mayAil(nanos)) {
       return false;
+    }
+    long untilNanos = cluster.queue().nowNanos() + nanos;
+    if (lasts) {
+      budget.lastUntil(untilNanos);
     }
     switch (random.nextInt(3)) {
       case 0 -> {
-        machine.disk().setLatency(random.nextLong(SECOND, 4 * SECOND));
-        afterAWhile(
-            () -> machine.disk().setLatency(cluster.character().diskLatencyMax().toNanos()));
+        long latency = random.nextLong(SECOND, 4 * SECOND);
+        long healthy = cluster.character().diskLatencyMax().toNanos();
+        keep(untilNanos, () -> setLatency(latency), () -> setLatency(healthy));
       }
-      case 1 -> starve(cluster.queue().nowNanos() + aWhile());
+      case 1 -> starve(untilNanos);
       default -> {
-        setLinks(LinkQuality.HEALTHY.slower(random.nextLong(50 * MILLI, 200 * MILLI)));
-        afterAWhile(() -> setLinks(LinkQuality.HEALTHY));
+        LinkQuality slow = LinkQuality.HEALTHY.slower(random.nextLong(50 * MILLI, 200 * MILLI));
+        keep(untilNanos, () -> setLinks(slow), () -> setLinks(LinkQuality.HEALTHY));
       }
     }
     return true;
+  }
+
+  /** Renews a fault each second, since the end of another one may have healed it. */
+  private void keep(long untilNanos, Runnable fault, Runnable end) {
+    if (!budget.isActive()) {
+      return;
+    }
+    if (cluster.queue().nowNanos() < untilNanos) {
+      fault.run();
+      cluster.queue().after(SECOND, () -> keep(untilNanos, fault, end));
+    } else {
+      end.run();
+    }
+  }
+
+  private void setLatency(long nanos) {
+    machine.disk().setLatency(nanos);
   }
 
   /** Its process runs for a moment now and then, often enough to keep its leases. */

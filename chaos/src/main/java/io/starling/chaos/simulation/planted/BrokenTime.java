@@ -38,6 +38,14 @@ final class BrokenTime {
     }
   }
 
+  /** Every process begins by trusting its clock. */
+  static final class ForgetsWrongClock implements Sabotage {
+    @Override
+    public boolean remembersWrongClock() {
+      return false;
+    }
+  }
+
   /** What has a deadline stays all the same. */
   static final class IgnoresDeadlines implements Sabotage {
     @Override

@@ -29,7 +29,7 @@ import static io.starling.chaos.simulation.check.Invariant.I34;
 import static io.starling.chaos.simulation.check.Invariant.I35;
 import static io.starling.chaos.simulation.check.Invariant.I36;
 import static io.starling.chaos.simulation.check.Invariant.I4;
-import static io.starling.chaos.simulation.check.Invariant.I43;
+import static io.starling.chaos.simulation.check.Invariant.I46;
 import static io.starling.chaos.simulation.check.Invariant.I6;
 import static io.starling.chaos.simulation.check.Invariant.I7;
 import static io.starling.chaos.simulation.check.Invariant.I9;
@@ -149,9 +149,9 @@ public enum PlantedBug {
       "conflicting writes are ordered by wall-clock time",
       BrokenTime.OrdersByWallClock::new),
   OWN_CLOCK(
-      List.of(I4, I43),
-      "an outvoted clock sets and expires deadlines",
-      BrokenTime.KeepsOwnTime::new),
+      List.of(I46), "an outvoted clock sets and expires deadlines", BrokenTime.KeepsOwnTime::new),
+  FORGOTTEN_CLOCK(
+      List.of(I46), "a restart trusts a wrong clock", BrokenTime.ForgetsWrongClock::new),
   TRUSTED_ROLLBACK(
       List.of(I3, I4, I6, I11, I15),
       "a copy that went back in time votes and counts",

@@ -89,7 +89,8 @@ final class HealthMonitor {
             watch.own().signs(),
             ailments.ailment(),
             peers.silent(),
-            peers.clockOffsetMillis());
+            peers.clock().offsetMillis(),
+            peers.clock().isDisputed());
   }
 
   HealthReport report() {

@@ -9,9 +9,9 @@ import java.util.List;
  * @param pings the latest of each peer that is heard
  * @param silent the members that do not answer
  * @param lateMillis by how much this node's own timer is usually late
- * @param clockOffsetMillis by how much its clock is ahead while it is outvoted; otherwise 0
  */
 public record PeerExperience(
-    List<PingMessage.Ping> pings, List<NodeId> silent, int lateMillis, long clockOffsetMillis) {
-  public static final PeerExperience NONE = new PeerExperience(List.of(), List.of(), 0, 0);
+    List<PingMessage.Ping> pings, List<NodeId> silent, int lateMillis, ClockReport clock) {
+  public static final PeerExperience NONE =
+      new PeerExperience(List.of(), List.of(), 0, ClockReport.AGREED);
 }

@@ -90,7 +90,7 @@ public final class Pings {
           int yours = peer.usualMillis(nanos);
           output.accept(node, new Ping(nanos, vitals, yours, medianWithout(usual, yours)));
         });
-    time.vote(now);
+    time.tick(peers.size() + 1, now);
   }
 
   private static int medianWithout(List<Integer> sorted, int value) {
@@ -111,7 +111,7 @@ public final class Pings {
     Peer peer = peers.get(from);
     switch (message) {
       case Ping ping -> {
-        output.accept(from, new Pong(ping.sentNanos(), now.wallMillis(), time.isBacked(from, now)));
+        output.accept(from, time.answer(from, ping.sentNanos(), now));
         if (peer != null) {
           peer.latest = ping;
           peer.pingedUsAtNanos = now.monotonicNanos();
@@ -149,7 +149,10 @@ public final class Pings {
             silent.add(node);
           }
         });
-    long corrected = time.wallMillis(now.monotonicNanos(), now.wallMillis());
-    return new PeerExperience(pings, silent, lateness.median(), now.wallMillis() - corrected);
+    return new PeerExperience(pings, silent, lateness.median(), time.report(now));
+  }
+
+  public synchronized ClockReport clock(Now now) {
+    return time.report(now);
   }
 }

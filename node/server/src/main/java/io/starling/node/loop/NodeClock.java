@@ -1,6 +1,7 @@
 package io.starling.node.loop;
 
 import io.starling.node.ping.ClusterTime;
+import io.starling.node.ping.Distrust;
 import io.starling.node.replication.protocol.Now;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -10,13 +11,14 @@ import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.Runtime;
 import jnr.ffi.annotations.IgnoreError;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The clocks of this machine. The monotonic one is {@code CLOCK_BOOTTIME} where there is one:
  * unlike {@link System#nanoTime} it counts the time in which the machine was suspended, and a lease
- * that ran out meanwhile must not look alive. The wall clock gives way to a majority of the nodes
+ * that ran out meanwhile must not look alive. The wall clock gives way to those of other nodes
  * ({@link ClusterTime}). Safe in any thread.
  */
 public final class NodeClock implements InstantSource {
@@ -35,15 +37,22 @@ public final class NodeClock implements InstantSource {
     int clock_gettime(int clock, Pointer timespec);
   }
 
-  private NodeClock(LongSupplier monotonic) {
+  private NodeClock(LongSupplier monotonic, @Nullable Distrust stored) {
     this.monotonic = monotonic;
-    this.clusterTime = new ClusterTime(monotonic.getAsLong());
+    this.clusterTime = new ClusterTime(ownNow(), stored);
   }
 
   /** The clocks of the machine that this process runs on. */
   public static NodeClock system() {
+    return system(null);
+  }
+
+  /**
+   * @param stored what an earlier process has found wrong with the wall clock
+   */
+  public static NodeClock system(@Nullable Distrust stored) {
     if (!"Linux".equals(System.getProperty("os.name"))) {
-      return portable();
+      return portable(stored);
     }
     try {
       LibC libc = LibraryLoader.create(LibC.class).load("c");
@@ -51,18 +60,18 @@ public final class NodeClock implements InstantSource {
           ThreadLocal.withInitial(
               () -> Runtime.getRuntime(libc).getMemoryManager().allocateDirect(TIMESPEC_BYTES));
       return libc.clock_gettime(CLOCK_BOOTTIME, timespec.get()) == 0
-          ? new NodeClock(() -> bootTimeNanos(libc, timespec.get()))
-          : portable();
+          ? new NodeClock(() -> bootTimeNanos(libc, timespec.get()), stored)
+          : portable(stored);
     } catch (LinkageError noNativeCalls) {
       LOG.debug("Cannot load the C library", noNativeCalls);
-      return portable();
+      return portable(stored);
     }
   }
 
-  private static NodeClock portable() {
+  private static NodeClock portable(@Nullable Distrust stored) {
     LOG.warn(
         "CLOCK_BOOTTIME is not available; reads may be stale just after this machine resumes from suspend");
-    return new NodeClock(System::nanoTime);
+    return new NodeClock(System::nanoTime, stored);
   }
 
   private static long bootTimeNanos(LibC libc, Pointer buffer) {

@@ -49,8 +49,8 @@ import java.util.function.Consumer;
 final class DataPlane {
   private static final long STOP_MILLIS_MAX = 5_000;
 
-  private final NodeClock clock = NodeClock.system();
-  private final CommandStatistics commands = new CommandStatistics(clock, System::nanoTime);
+  private final NodeClock clock;
+  private final CommandStatistics commands;
   private final DataDisk disk;
   private final NettyPeerTransport transport;
   private final KnownConfigurations configurations;
@@ -75,6 +75,8 @@ final class DataPlane {
     this.transport = entry.transport();
     SegmentLayout layout = entry.facts().layout();
     Path directory = settings.data().directory();
+    this.clock = NodeClock.system(new DistrustFile(directory).read());
+    this.commands = new CommandStatistics(clock, System::nanoTime);
     this.configurations = new KnownConfigurations(layout.segmentCount(), System::nanoTime);
     this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations, clock);
     TaskLoop brokerLoop = new NettyLoop(eventLoops.iterator().next());

@@ -254,6 +254,7 @@ public final class Node implements RunningNode {
 
   private void closeData(long deadlineNanos) {
     data.stop();
+    pings.stop();
     parts.membership().close();
     parts.transport().close();
     parts.disk().close(deadlineNanos);

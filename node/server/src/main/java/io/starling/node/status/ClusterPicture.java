@@ -349,8 +349,13 @@ public final class ClusterPicture implements StatusSource, Readiness {
     long offset = health.clockOffsetMillis();
     if (offset != 0) {
       troubles.add(
-          "its clock is %d s %s the majority's"
-              .formatted(Math.round(Math.abs(offset) / 1e3), offset > 0 ? "ahead of" : "behind"));
+          "its clock is %d s %s %s"
+              .formatted(
+                  Math.round(Math.abs(offset) / 1e3),
+                  offset > 0 ? "ahead of" : "behind",
+                  health.clockDisputed()
+                      ? "another node's, and is used without a majority"
+                      : "the cluster's time, and is not used"));
     }
     return troubles;
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.starling.node.ping.PingMessage;
 import io.starling.node.ping.PingMessage.Ping;
 import io.starling.node.ping.PingMessage.Pong;
+import io.starling.node.ping.PingMessage.Trust;
 import io.starling.node.ping.Vitals;
 
 /** Pings as Protobuf. */
@@ -23,13 +24,28 @@ public final class PingCodec {
                       .setSyncMillis(ping.vitals().syncMillis())
                       .setYourMillis(ping.yourMillis())
                       .setOthersMillis(ping.othersMillis()));
-      case Pong pong ->
-          envelope
-              .setSentNanos(pong.sentNanos())
-              .setPong(
-                  PongProto.newBuilder().setWallMillis(pong.wallMillis()).setBacked(pong.backed()));
+      case Pong pong -> envelope.setSentNanos(pong.sentNanos()).setPong(encodePong(pong));
     }
     return envelope.build().toByteArray();
+  }
+
+  private static PongProto encodePong(Pong pong) {
+    PongProto.Builder proto =
+        PongProto.newBuilder()
+            .setWallMillis(pong.wallMillis())
+            .setBacked(pong.backed())
+            .setErrorMillis(pong.errorMillis());
+    if (pong.trust() != Trust.UNKNOWN) {
+      proto.setTrusted(pong.trust() == Trust.TRUSTED);
+    }
+    return proto.build();
+  }
+
+  private static Trust trust(PongProto pong) {
+    if (!pong.hasTrusted()) {
+      return Trust.UNKNOWN;
+    }
+    return pong.getTrusted() ? Trust.TRUSTED : Trust.DISTRUSTED;
   }
 
   /**
@@ -47,7 +63,13 @@ public final class PingCodec {
                 new Vitals(ping.getCores(), ping.getNetworkBytes(), ping.getSyncMillis()),
                 ping.getYourMillis(),
                 ping.getOthersMillis());
-        case PONG -> new Pong(envelope.getSentNanos(), pong.getWallMillis(), pong.getBacked());
+        case PONG ->
+            new Pong(
+                envelope.getSentNanos(),
+                pong.getWallMillis(),
+                pong.getBacked(),
+                trust(pong),
+                pong.getErrorMillis());
         case BODY_NOT_SET -> throw new IllegalArgumentException("empty ping message");
       };
     } catch (InvalidProtocolBufferException malformed) {

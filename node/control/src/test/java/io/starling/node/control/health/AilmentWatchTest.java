@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.gossip.status.Ailment;
+import io.starling.node.ping.ClockReport;
 import io.starling.node.ping.PeerExperience;
 import io.starling.node.ping.PingMessage.Ping;
 import io.starling.node.ping.Vitals;
@@ -41,7 +42,8 @@ final class AilmentWatchTest {
   @Test
   void syncsThatAreSlowBecauseTheProcessStallsAreNotBlamedOnTheDisk() {
     Ping ping = new Ping(0, USUAL, 1, 1);
-    PeerExperience peers = new PeerExperience(List.of(ping, ping), List.of(), 80, 0);
+    PeerExperience peers =
+        new PeerExperience(List.of(ping, ping), List.of(), 80, ClockReport.AGREED);
     Symptoms stalled =
         new Symptoms(new NodeId(0, 1), new Vitals(0, 0, 200), true, false, peers, List.of());
     assertEquals(Ailment.PROCESSOR, stalled.ailment());
@@ -82,7 +84,8 @@ final class AilmentWatchTest {
   }
 
   private static Symptoms symptoms(Vitals own, boolean busy, boolean diskBusy, Ping ping) {
-    PeerExperience peers = new PeerExperience(List.of(ping, ping), List.of(), 0, 0);
+    PeerExperience peers =
+        new PeerExperience(List.of(ping, ping), List.of(), 0, ClockReport.AGREED);
     return new Symptoms(new NodeId(0, 1), own, busy, diskBusy, peers, List.of());
   }
 }
