@@ -202,13 +202,14 @@ public final class ClientConnection implements ReplyStream.Listener {
         inputMemory.expect(session.authenticated() ? decoder.expectedBytes() : 0);
         return 0;
       }
+      if (departure.isActive() && departure.endsBefore(request)) {
+        return 0;
+      }
       taken = intake.take(request, decoder, inputMemory, before) ? 1 : 0;
     }
     if (taken == 0) {
       awaitsTurn = true;
       intake.turns().await(this::takeTurn);
-    } else {
-      departure.onRequest();
     }
     return taken;
   }
@@ -317,6 +318,9 @@ public final class ClientConnection implements ReplyStream.Listener {
     if (losses.any() && !mayReportLoss()) {
       return;
     }
+    if (departure.isActive()) {
+      departure.advance(replies.isIdle() && input.size() == 0 && !decoder.inRequest());
+    }
     replies.flush();
     long now = port.nanoTime().getAsLong();
     metrics.outputBytes().add(replies.takeWrittenBytes());
@@ -353,11 +357,8 @@ public final class ClientConnection implements ReplyStream.Listener {
 
   private void endIfDue() {
     boolean answeredAll = replies.isIdle() && barrier.isOpen();
-    boolean nothingBegun = input.size() == 0 && !decoder.inRequest();
     boolean nothingToDecode = inputEnded && mayTakeRequest() && (tookAll || input.size() == 0);
-    if (answeredAll
-        && !closing
-        && (ending || nothingToDecode || (nothingBegun && departure.isDue()))) {
+    if (answeredAll && !closing && (ending || nothingToDecode)) {
       end();
       closing = true;
       socket.closeAfterOutput(inputEnded);

@@ -83,6 +83,11 @@ public final class ClientDirectory {
     return drained;
   }
 
+  /** Whether a connection is in a transaction; perhaps a little out of date. */
+  boolean hasOpenTransaction() {
+    return all().stream().anyMatch(each -> each.handle().isInTransaction());
+  }
+
   private void completeIfDrained() {
     if (draining && connections.isEmpty()) {
       drained.complete(null);

@@ -250,17 +250,30 @@ public final class ClientPorts implements AutoCloseable {
   }
 
   /**
-   * Drains, and waits until the last client is gone: no longer than this, nor than five seconds.
+   * Drains, and waits until the last client is gone: no longer than this, nor than five seconds, or
+   * ten if a transaction is still open by then.
    */
   public void drainWithin(Duration limit) {
+    CompletableFuture<Void> drained = drain();
+    if (await(drained, DRAIN_MAX, limit) || !directory.hasOpenTransaction()) {
+      return;
+    }
+    if (!await(drained, DRAIN_MAX, limit.minus(DRAIN_MAX)) && directory.hasOpenTransaction()) {
+      LOG.warn("Closing client connections whose WATCH or MULTI is still open");
+    }
+  }
+
+  /** Waits for the shorter of two times, and returns false if it has passed. */
+  private static boolean await(CompletableFuture<Void> drained, Duration step, Duration limit) {
     try {
-      Duration timeout = limit.compareTo(DRAIN_MAX) < 0 ? limit : DRAIN_MAX;
-      drain().get(Math.max(1, timeout.toNanos()), TimeUnit.NANOSECONDS);
+      drained.get(Math.max(1, Math.min(step.toNanos(), limit.toNanos())), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException late) {
       LOG.debug("Connection drain did not complete", late);
+      return false;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return true;
   }
 
   private void stopListening() {

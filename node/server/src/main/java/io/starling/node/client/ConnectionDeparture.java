@@ -1,118 +1,171 @@
 package io.starling.node.client;
 
-import io.starling.node.client.transaction.Transactions;
+import io.starling.node.client.connection.MoveNotice;
+import io.starling.node.command.Command;
 import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.command.table.CommandTable;
 import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a connection whose client should use another node: at the moment that {@link
- * ConnectionDrain} chooses, and not within a transaction. A client that was told to move closes the
- * connection itself. Used on the connection's event loop, unless noted.
+ * Sends a connection's client to another node, with a notice or by closing the connection. Both
+ * wait until the client has nothing to lose (docs/design/client-moves.md). Used on the connection's
+ * event loop, unless noted.
  */
 final class ConnectionDeparture {
 
-  /** The time that a stop first leaves a client that was told to move. */
-  static final Duration MOVE_TIMEOUT = Duration.ofMillis(1_500);
+  /** A notice waits so long for a reply to travel with, which no request can cross. */
+  private static final Duration NOTICE_DELAY_MAX = Duration.ofMillis(250);
 
-  /** While the node runs on, a transaction may outlast so many timeouts. */
-  private static final int TIMEOUTS_MAX = 10;
+  /** An unsent notice is dropped after this, since the node that it names may have left. */
+  private static final Duration NOTICE_LIFETIME = Duration.ofSeconds(15);
+
+  /** In which a client that was told to move closes the connection itself. */
+  private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(2);
 
   private final ClientConnection connection;
   private final ClientPort port;
   private final ConnectionDrain drain = new ConnectionDrain();
-  private boolean begun;
-  private volatile boolean moving;
+
+  /** Whether a notice or a close was ever asked for. Until then, requests need no attention. */
+  private boolean active;
+
+  private volatile @Nullable MoveNotice unsent;
+  private volatile @Nullable MoveNotice sent;
+  private boolean noticeOverdue;
+  private boolean awaitsClient;
+  private boolean closeWanted;
+  private boolean closeOverdue;
+
+  /** The node stops or cannot serve, so only a transaction is waited for. */
+  private boolean urgent;
 
   ConnectionDeparture(ClientConnection connection, ClientPort port) {
     this.connection = connection;
     this.port = port;
   }
 
+  /** Sends the notice at the next safe moment, in place of any that is still unsent. */
+  void move(MoveNotice notice) {
+    active = true;
+    unsent = notice;
+    noticeOverdue = false;
+    later(NOTICE_DELAY_MAX, () -> noticeOverdue |= notice.equals(unsent));
+    later(NOTICE_LIFETIME, () -> unsent = notice.equals(unsent) ? null : unsent);
+  }
+
+  /** Closes the connection at the next safe moment. */
+  void begin() {
+    if (!closeWanted) {
+      active = true;
+      closeWanted = true;
+      drain.begin(connection.handle().requestCount() - connection.handle().waitingCount());
+      later(ConnectionDrain.TIMEOUT, () -> closeOverdue = true);
+    }
+  }
+
+  /** Ends a blocking command, and closes the connection as soon as it is in no transaction. */
+  void beginUrgently() {
+    urgent = true;
+    begin();
+    port.dispatch().extensions().forEach(extension -> extension.onSentAway(connection.handle()));
+    connection.resume();
+  }
+
   /** Begins after a delay, for a node that stops. Any thread. */
   void beforeStop(Duration delay) {
+    connection.schedule(this::beginUrgently, delay);
+  }
+
+  private void later(Duration delay, Runnable change) {
     connection.schedule(
         () -> {
-          if (moving) {
-            connection.schedule(() -> begin(0), MOVE_TIMEOUT);
-          } else {
-            begin(0);
-          }
+          change.run();
+          connection.resume();
         },
         delay);
   }
 
-  /** Begins now, for a node that runs on. */
-  void begin() {
-    if (!begun) {
-      begin(TIMEOUTS_MAX);
-      interruptWait();
-    }
+  boolean isActive() {
+    return active;
   }
 
-  private void begin(int furtherTimeouts) {
-    begun = true;
-    drain.begin(connection.handle().waitingCount() > 0);
-    connection.schedule(() -> closeAfter(furtherTimeouts), ConnectionDrain.TIMEOUT);
-    connection.resume();
+  boolean isUrgent() {
+    return urgent;
   }
 
-  private void closeAfter(int furtherTimeouts) {
-    if (furtherTimeouts > 0 && isInTransaction()) {
-      connection.schedule(() -> closeAfter(furtherTimeouts - 1), ConnectionDrain.TIMEOUT);
-    } else {
-      close();
-    }
-  }
-
-  private void close() {
-    begun = true;
-    connection.end();
-    interruptWait();
-    connection.resume();
-  }
-
-  private void interruptWait() {
-    port.dispatch().extensions().forEach(extension -> extension.onSentAway(connection.handle()));
-  }
-
-  boolean hasBegun() {
-    return begun;
-  }
-
-  /** The client was told to move. It does so once its requests are answered. */
-  void onMoving() {
-    moving = true;
-  }
-
+  /** Any thread. */
   boolean isMoving() {
-    return moving;
-  }
-
-  /** A request was taken. */
-  void onRequest() {
-    drain.onRequest();
+    return unsent != null || sent != null;
   }
 
   /** Most Sentinel clients look for another node only when their connection ends. */
   void onFailure(ErrorCode code) {
     boolean unserved = code == ErrorCode.CLUSTERDOWN || code == ErrorCode.UNKNOWN;
     if (unserved && port.directory().isCutOff() && port.dispatch().mode().servesAnyKey()) {
-      // A client that repeats unanswered commands elsewhere would run half of a transaction.
-      if (isInTransaction()) {
-        begin();
-      } else {
-        close();
+      if (!connection.handle().isInTransaction()) {
+        connection.end();
       }
+      beginUrgently();
     }
   }
 
-  /** Whether this is a good moment, given that every request was answered. */
-  boolean isDue() {
-    return begun && drain.isGoodAfter(connection.session().lastCommand()) && !isInTransaction();
+  /**
+   * Ends the connection instead of taking this request, if that is due or the request would be lost
+   * in a move. The client then repeats it on its next connection, or reports an error.
+   */
+  boolean endsBefore(List<byte[]> request) {
+    advance(/* quiet= */ false);
+    MoveNotice notice = sent;
+    if (notice != null && !connection.handle().isInTransaction()) {
+      Command command = CommandTable.find(request.getFirst());
+      if (command != null && notice.wouldLose(command)) {
+        connection.end();
+      }
+    }
+    return connection.isEnding();
   }
 
-  private boolean isInTransaction() {
-    return connection.session().transaction() != null
-        || Transactions.watchedKeys(connection.handle()) > 0;
+  /**
+   * Sends the notice or ends the connection, if that is safe and due.
+   *
+   * @param quiet whether every request that has arrived is answered
+   */
+  void advance(boolean quiet) {
+    if (connection.isEnding() || !mayLeave()) {
+      return;
+    }
+    MoveNotice notice = unsent;
+    if (notice != null && (quiet || noticeOverdue)) {
+      send(notice);
+    }
+    if (closeWanted && unsent == null && !awaitsClient && (closeOverdue || (quiet && isGood()))) {
+      connection.end();
+    }
+  }
+
+  private boolean isGood() {
+    return drain.isGoodAfter(
+        connection.handle().requestCount(), connection.session().lastCommand());
+  }
+
+  private void send(MoveNotice notice) {
+    Reply message = notice.take();
+    if (message != null) {
+      sent = notice;
+      awaitsClient = true;
+      connection.push(message);
+      later(MOVE_TIMEOUT, () -> awaitsClient &= !notice.equals(sent));
+    }
+    unsent = null;
+  }
+
+  /** A blocking command keeps the barrier closed from its start to its reply. */
+  private boolean mayLeave() {
+    return !connection.handle().isInTransaction()
+        && connection.barrier().isOpen()
+        && (urgent || !connection.handle().hasLastingState());
   }
 }

@@ -26,32 +26,25 @@ final class ConnectionDrain {
   /** Longer than all but the rarest callers pause; short beside the time a restart takes. */
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private boolean wanted;
-  private boolean requested;
+  private long answeredAtBegin = Long.MAX_VALUE;
 
   /**
    * From now on the connection is to be closed.
    *
-   * @param underWay whether a reply is still to come
+   * @param answered how many of its requests have been answered
    */
-  void begin(boolean underWay) {
-    wanted = true;
-    requested = underWay;
-  }
-
-  /** A request was taken. */
-  void onRequest() {
-    requested = true;
+  void begin(long answered) {
+    answeredAtBegin = answered;
   }
 
   /**
    * Whether this is a good moment, given that every request was answered.
    *
+   * @param answered how many those are
    * @param last the latest command; null before the first
    */
-  boolean isGoodAfter(@Nullable Command last) {
-    return wanted
-        && requested
+  boolean isGoodAfter(long answered, @Nullable Command last) {
+    return answered > answeredAtBegin
         && last != null
         && (!(last.scope() instanceof ExecutionScope.ByConnection) || last.has(Trait.EXEC));
   }

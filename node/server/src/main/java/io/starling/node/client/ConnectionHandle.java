@@ -4,6 +4,7 @@ import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import io.netty.util.AttributeMap;
 import io.starling.node.client.connection.Connection;
+import io.starling.node.client.connection.MoveNotice;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.connection.QueuedDispatch;
 import io.starling.node.client.connection.Session;
@@ -12,10 +13,12 @@ import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.TurnBudget;
+import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.client.reply.ReplyMode;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.CommandCatalogue;
+import io.starling.node.client.transaction.Transactions;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.reply.Reply;
@@ -97,6 +100,7 @@ record ConnectionHandle(
     replies.suspendWindow(blocked);
     if (blocked) {
       loop.execute(connection::attendBlocked);
+      port.dispatch().extensions().forEach(extension -> extension.onBlocked(this));
     } else {
       clock().heard(nanoTime());
       connection.barrier().restartHeld(nanoTime());
@@ -142,14 +146,31 @@ record ConnectionHandle(
   }
 
   @Override
-  public void pushMove(Reply message) {
-    connection.push(message);
-    connection.departure().onMoving();
+  public void drainUrgently() {
+    connection.departure().beginUrgently();
+  }
+
+  @Override
+  public void move(MoveNotice notice) {
+    connection.departure().move(notice);
   }
 
   @Override
   public boolean isSentAway() {
-    return connection.departure().hasBegun();
+    return connection.departure().isUrgent();
+  }
+
+  @Override
+  public boolean isInTransaction() {
+    return Transactions.isOpen(this);
+  }
+
+  @Override
+  public boolean hasLastingState() {
+    return Subscriber.of(this) != null
+        || isMonitor()
+        || session().tracking() != null
+        || session().hasOwnGuarantees();
   }
 
   @Override

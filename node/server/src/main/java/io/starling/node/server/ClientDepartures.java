@@ -7,6 +7,7 @@ import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.moving.ClientGroup;
 import io.starling.node.client.moving.ClientMover;
+import io.starling.node.client.moving.ClientMover.Closing;
 import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.controlloop.NodeParts;
@@ -81,7 +82,8 @@ final class ClientDepartures {
       stage = wanted;
     } else if (wanted.compareTo(stage) > 0 && !stopping && !targets().isEmpty()) {
       stage = wanted;
-      List<ClientMover.Order> orders = orders(wanted == Stage.CLOSED);
+      List<ClientMover.Order> orders =
+          orders(wanted == Stage.CLOSED ? Closing.WHEN_SAFE : Closing.NEVER);
       if (!orders.isEmpty()) {
         LOG.info("Sending {} client(s) to other nodes before this one leaves", orders.size());
       }
@@ -101,12 +103,12 @@ final class ClientDepartures {
     return own.drains() ? Stage.NOTIFIED : Stage.NONE;
   }
 
-  /** Tells the clients that asked for it to move, and returns when the last was told. */
+  /** Has the clients that asked for it told to move, each as soon as that is safe. */
   void beforeStop(long deadlineNanos) {
     CompletableFuture<Void> told;
     synchronized (this) {
       stopping = true;
-      List<ClientMover.Order> orders = orders(/* mayClose= */ false);
+      List<ClientMover.Order> orders = orders(Closing.NEVER);
       long steps = Math.min(orders.size(), STOP_SPREAD_MAX.dividedBy(STOP_INTERVAL));
       told = mover.send(orders, Duration.ZERO, STOP_INTERVAL.multipliedBy(steps));
     }
@@ -115,11 +117,12 @@ final class ClientDepartures {
     told.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).join();
   }
 
-  private List<ClientMover.Order> orders(boolean mayClose) {
+  private List<ClientMover.Order> orders(Closing closing) {
     List<ClusterNode> targets = targets();
     return ClientGroup.of(directory.ofAnyKeyPorts()).stream()
-        .filter(group -> !targets.isEmpty() && (mayClose || group.isNotified()))
-        .map(group -> new ClientMover.Order(group, choose(group, targets), mayClose))
+        .filter(group -> !targets.isEmpty() && (stopping || !group.stays()))
+        .filter(group -> closing != Closing.NEVER || group.isNotified())
+        .map(group -> new ClientMover.Order(group, choose(group, targets), closing))
         .toList();
   }
 
@@ -167,7 +170,7 @@ final class ClientDepartures {
                 .filter(each -> each.session().isBlocked() || Subscriber.of(each) != null)
                 .toList())
         .stream()
-        .map(group -> new ClientMover.Order(group, null, /* mayClose= */ true))
+        .map(group -> new ClientMover.Order(group, null, Closing.URGENT))
         .toList();
   }
 

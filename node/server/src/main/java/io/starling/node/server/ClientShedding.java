@@ -6,6 +6,7 @@ import io.starling.node.client.ClientDirectory;
 import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.moving.ClientGroup;
 import io.starling.node.client.moving.ClientMover;
+import io.starling.node.client.moving.ClientMover.Closing;
 import io.starling.node.client.sentinel.NamePins;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.control.Controller;
@@ -117,7 +118,9 @@ final class ClientShedding {
           } else {
             orders.add(
                 new ClientMover.Order(
-                    group, follows.test(group) ? eligible.get(to) : null, closes()));
+                    group,
+                    follows.test(group) ? eligible.get(to) : null,
+                    closes() ? Closing.WHEN_SAFE : Closing.NEVER));
           }
         });
     if (!targets.isEmpty()) {
@@ -138,7 +141,7 @@ final class ClientShedding {
     List<ClientMover.Order> closings =
         groups.stream()
             .filter(group -> closes())
-            .map(group -> new ClientMover.Order(group, null, /* mayClose= */ true))
+            .map(group -> new ClientMover.Order(group, null, Closing.WHEN_SAFE))
             .toList();
     var unused =
         catalog
@@ -167,10 +170,16 @@ final class ClientShedding {
             Math.max(
                 (double) Arrays.stream(requests).sum(),
                 controller.load().operationsPerSecond() * ClientBalancer.LASTING.toSeconds()));
-    List<String> names = movableNames();
+    // A client may drop its connections as soon as it hears that its name has moved.
+    boolean namesMayMove =
+        groups.stream().allMatch(group -> follows.test(group) || group.mayDisconnect());
+    List<String> names = namesMayMove ? movableNames() : List.of();
     List<Movable> movables = new ArrayList<>();
     double ofNames = 0;
     for (int i = 0; i < requests.length; i++) {
+      if (groups.get(i).stays()) {
+        continue;
+      }
       if (follows.test(groups.get(i)) || (closes() && names.isEmpty())) {
         movables.add(
             new Movable(

@@ -26,38 +26,28 @@ class ConnectionDrainTest {
 
   @Test
   void isGoodBehindTheReplyToACommandOnKeys() {
-    draining.begin(false);
-    draining.onRequest();
-    assertTrue(draining.isGoodAfter(command("GET")));
+    draining.begin(3);
+    assertTrue(draining.isGoodAfter(4, command("GET")));
   }
 
   @Test
-  void isGoodBehindAReplyThatWasUnderWay() {
-    draining.begin(true);
-    assertTrue(draining.isGoodAfter(command("SET")));
-  }
-
-  @Test
-  void isNotGoodWhileNothingWasAskedSinceItWasWanted() {
-    draining.onRequest();
-    draining.begin(false);
-    assertFalse(draining.isGoodAfter(command("GET")));
-    assertFalse(draining.isGoodAfter(null));
+  void isNotGoodWhileNothingWasAnsweredSinceItWasWanted() {
+    draining.begin(1);
+    assertFalse(draining.isGoodAfter(1, command("GET")));
+    assertFalse(draining.isGoodAfter(2, null));
   }
 
   @Test
   void isNotGoodBehindWhatMakesSureOfTheConnection() {
-    draining.begin(false);
+    draining.begin(0);
     for (String name : new String[] {"PING", "HELLO", "AUTH", "CLIENT", "SELECT"}) {
-      draining.onRequest();
-      assertFalse(draining.isGoodAfter(command(name)), name);
+      assertFalse(draining.isGoodAfter(1, command(name)), name);
     }
   }
 
   @Test
   void isNeverGoodWhileTheNodeStays() {
-    draining.onRequest();
-    assertFalse(draining.isGoodAfter(command("GET")));
+    assertFalse(draining.isGoodAfter(1, command("GET")));
   }
 
   private static Command command(String name) {

@@ -4,6 +4,7 @@ import io.netty.channel.IoEventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.starling.gossip.transport.EventLoops;
 import io.starling.node.chains.ChainSummary;
+import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.limits.ClientParameters;
 import io.starling.node.client.limits.ConnectionSettings;
@@ -28,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Client ports of a {@link FakeNode} on loopback, with one event loop. */
@@ -64,7 +66,7 @@ final class TestPort implements AutoCloseable {
   }
 
   private TestPort(ClusterPortSettings clusterPort, int level) {
-    this(clusterPort, level, 1L << 30);
+    this(clusterPort, level, 1L << 30, node -> List.of());
   }
 
   /** A port that takes large requests, and budgets for a heap of this size. */
@@ -73,12 +75,25 @@ final class TestPort implements AutoCloseable {
         new TestPort(
             new ClusterPortSettings(ClusterPortSettings.ReplicaListing.AUTO, Duration.ZERO, false),
             FeatureLevel.LATEST,
-            heapBytes);
+            heapBytes,
+            node -> List.of());
     port.settings.updateAndGet(now -> now.withLargeRequests(48 << 20));
     return port;
   }
 
-  private TestPort(ClusterPortSettings clusterPort, int level, long heapBytes) {
+  static TestPort with(Function<FakeNode, List<ConnectionExtension>> extensions) {
+    return new TestPort(
+        new ClusterPortSettings(ClusterPortSettings.ReplicaListing.AUTO, Duration.ZERO, false),
+        FeatureLevel.LATEST,
+        1L << 30,
+        extensions);
+  }
+
+  private TestPort(
+      ClusterPortSettings clusterPort,
+      int level,
+      long heapBytes,
+      Function<FakeNode, List<ConnectionExtension>> extensions) {
     memory = new MemoryBudget(heapBytes, new RequestMemory(heapBytes / 8 * 3));
     node.level = NodeLevel.inMemory(level);
     ParameterTable parameters = new ParameterTable(ClientParameters.of(settings));
@@ -96,7 +111,7 @@ final class TestPort implements AutoCloseable {
                 metrics,
                 memory,
                 clusterPort,
-                List.of()),
+                extensions.apply(node)),
             loops,
             settings::get,
             new Random(7));

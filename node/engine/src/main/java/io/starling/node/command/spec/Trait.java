@@ -68,6 +68,7 @@ public enum Trait {
   MULTI,
   EXEC,
   DISCARD,
+  WATCH,
   SELECT,
   MONITOR,
 

@@ -74,7 +74,7 @@ public final class TransactionCommands {
           connection("watch", -2, CONTROL, allKeys(INSPECT))
               .since("2.2.0", "Makes the next EXEC abort if a key changes.")
               .noTips()
-              .traits(NEVER_QUEUED)
+              .traits(Trait.WATCH, NEVER_QUEUED)
               .syntax("<key> ..."),
           local("unwatch", 1, CONTROL).since("2.2.0", "Stops watching all keys.").noTips());
 

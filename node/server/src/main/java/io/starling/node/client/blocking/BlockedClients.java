@@ -171,13 +171,18 @@ public final class BlockedClients implements ConnectionExtension {
           reply.receive(answer);
         });
     if (stopping || connection.isSentAway()) {
-      wait.command().interrupt(farewell(connection, stopping ? STOPPING : SENT_AWAY));
+      wait.command().interrupt(farewell(connection));
     }
   }
 
-  /** A client that was told to move expects no error, so its wait ends as at a timeout. */
-  private static Reply farewell(Connection connection, Reply error) {
-    return connection.isMoving() ? Reply.NIL_ARRAY : error;
+  /**
+   * At a stop, a client that is told to move expects no error, so its wait ends as at a timeout.
+   */
+  private Reply farewell(Connection connection) {
+    if (!stopping) {
+      return SENT_AWAY;
+    }
+    return connection.isMoving() ? Reply.NIL_ARRAY : STOPPING;
   }
 
   /** A primary has woken a waiter of this node; any thread. */
@@ -235,15 +240,14 @@ public final class BlockedClients implements ConnectionExtension {
     stopping = true;
     byConnection
         .values()
-        .forEach(
-            wait -> wait.post(command -> command.interrupt(farewell(wait.connection(), STOPPING))));
+        .forEach(wait -> wait.post(command -> command.interrupt(farewell(wait.connection()))));
   }
 
   @Override
   public void onSentAway(Connection connection) {
     ClientWait wait = byConnection.get(connection.id());
     if (wait != null) {
-      wait.post(command -> command.interrupt(farewell(connection, SENT_AWAY)));
+      wait.post(command -> command.interrupt(farewell(connection)));
     }
   }
 

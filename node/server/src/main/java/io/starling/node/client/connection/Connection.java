@@ -121,21 +121,35 @@ public interface Connection {
   /** Takes no more requests; the connection is closed when all replies were given. */
   void end();
 
-  /** Closes the connection between two requests, so that its client may choose another node. */
+  /**
+   * Closes the connection when its client has nothing to lose, so that it may choose another node.
+   */
   void drain();
 
-  /** Writes the message that tells the client to move. The client closes the connection. */
-  void pushMove(Reply message);
+  /** The same on a node that cannot serve it: waits only for the end of a transaction. */
+  void drainUrgently();
 
-  /** Whether it is being drained, so that no request may begin to wait. */
+  /** Tells the client to move, when it has nothing to lose. The client closes the connection. */
+  void move(MoveNotice notice);
+
+  /** Whether it is being drained urgently, so that no request may begin to wait. */
   boolean isSentAway();
-
-  /** Whether its client was told to move. Any thread. */
-  boolean isMoving();
 
   // From any thread.
 
   long id();
+
+  /** Whether its client was told to move, or is about to be. */
+  boolean isMoving();
+
+  /** Whether it is after WATCH or MULTI; exact in the event loop only. */
+  boolean isInTransaction();
+
+  /**
+   * Whether a new connection would miss messages or act differently: this one subscribes, tracks
+   * keys, monitors, or has chosen its levels or ordering. Exact in the event loop only.
+   */
+  boolean hasLastingState();
 
   /** Where an extension keeps its state for this connection. */
   <T> Attribute<T> attribute(AttributeKey<T> key);

@@ -60,10 +60,13 @@ public interface ConnectionExtension {
   /** The client sent RESET. */
   default void onReset(Connection connection) {}
 
+  /** A command of the connection begins to wait. */
+  default void onBlocked(Connection connection) {}
+
   /** A blocked client has closed its side of the connection. */
   default void onAbandoned(Connection connection) {}
 
-  /** The connection is to be closed for another node's sake, so a wait that it is in must end. */
+  /** The node stops or cannot serve the connection, so a wait that it is in must end. */
   default void onSentAway(Connection connection) {}
 
   /** The node begins a planned stop. Called once for the node, in any thread. */

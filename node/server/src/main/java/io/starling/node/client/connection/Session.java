@@ -50,6 +50,7 @@ public final class Session implements Caller {
   private boolean readsFromMembers;
   private @Nullable CommandQueue transaction;
   private @Nullable ReadTracking tracking;
+  private boolean usedTransactions;
   private boolean blocked;
   private boolean asking;
   private boolean pipelines;
@@ -213,6 +214,11 @@ public final class Session implements Caller {
     levels = wanted;
   }
 
+  /** Whether its levels or ordering differ from those of a new connection. */
+  public boolean hasOwnGuarantees() {
+    return !levels.equals(levelsAtFirst) || ordering != orderingAtFirst;
+  }
+
   /** The levels of all writes since the last call; the present one if there were none. */
   public Set<WriteLevel> takeWriteLevels() {
     EnumSet<WriteLevel> taken =
@@ -299,6 +305,12 @@ public final class Session implements Caller {
   public void beginTransaction() {
     transaction = new CommandQueue();
     multiRefused = false;
+    usedTransactions = true;
+  }
+
+  /** Whether it has ever sent MULTI. */
+  public boolean hasUsedTransactions() {
+    return usedTransactions;
   }
 
   public @Nullable CommandQueue takeTransaction() {

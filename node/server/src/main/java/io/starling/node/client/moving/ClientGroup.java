@@ -29,15 +29,31 @@ public record ClientGroup(String key, List<Connection> connections) {
 
   private static String keyOf(Connection connection) {
     return MaintenanceNotices.areWanted(connection)
-            && connection.session().libraryName().startsWith("redis-py")
+            && ClientLibrary.of(connection) == ClientLibrary.REDIS_PY
             && connection.remoteAddress() instanceof InetSocketAddress remote
         ? remote.getHostString() + " " + connection.session().name()
         : Long.toString(connection.id());
   }
 
-  /** Whether it can be told where to go. */
+  /** Whether it can safely be told where to go. */
   public boolean isNotified() {
-    return MaintenanceNotices.areWanted(connections.getFirst());
+    return connections.stream().allMatch(MaintenanceNotices::areSafe);
+  }
+
+  /** Whether it would lose something in any move, and so stays until the node stops. */
+  public boolean stays() {
+    return connections.stream().anyMatch(Connection::hasLastingState);
+  }
+
+  /** Whether its client may lose nothing if it drops its connections at a moment of its own. */
+  public boolean mayDisconnect() {
+    return !stays()
+        && connections.stream()
+            .noneMatch(
+                each ->
+                    each.session().hasUsedTransactions()
+                        || each.isInTransaction()
+                        || each.session().isBlocked());
   }
 
   /**

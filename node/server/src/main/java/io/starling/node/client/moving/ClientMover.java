@@ -2,6 +2,9 @@ package io.starling.node.client.moving;
 
 import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.connection.Connection;
+import io.starling.node.client.connection.MoveNotice;
+import io.starling.node.command.Command;
+import io.starling.node.command.reply.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +20,21 @@ public final class ClientMover {
   private final LongAdder notified = new LongAdder();
   private final LongAdder closed = new LongAdder();
 
+  /** What happens to a connection that cannot be told to move, or does not follow. */
+  public enum Closing {
+    NEVER,
+
+    /** It is closed when its client has nothing to lose. */
+    WHEN_SAFE,
+
+    /** The node cannot serve it, so only a transaction is waited for. */
+    URGENT
+  }
+
   /**
    * @param to null to close the connections
-   * @param mayClose whether a connection that cannot be told to move is closed
    */
-  public record Order(ClientGroup group, @Nullable ClusterNode to, boolean mayClose) {}
+  public record Order(ClientGroup group, @Nullable ClusterNode to, Closing closing) {}
 
   /**
    * @param firstSequence differs between nodes, since redis-py ignores a number that it has seen
@@ -36,38 +49,68 @@ public final class ClientMover {
     List<CompletableFuture<Void>> done = new ArrayList<>();
     for (int i = 0; i < orders.size(); i++) {
       Order order = orders.get(i);
+      ClusterNode to = order.group().isNotified() ? order.to() : null;
       Duration due = delay.plus(period.multipliedBy(i).dividedBy(orders.size()));
       for (Connection connection : order.group().connections()) {
         done.add(
             CompletableFuture.runAsync(
-                () -> carryOut(order, connection, sequence),
+                () -> carryOut(order, to, connection, sequence),
                 task -> connection.schedule(task, due)));
       }
     }
     return CompletableFuture.allOf(done.toArray(CompletableFuture<?>[]::new));
   }
 
-  private void carryOut(Order order, Connection connection, long sequence) {
+  private void carryOut(
+      Order order, @Nullable ClusterNode to, Connection connection, long sequence) {
     if (connection.isEnding()) {
       return;
     }
-    ClusterNode to = order.to();
-    if (to != null && MaintenanceNotices.send(connection, sequence, to)) {
-      notified.increment();
-      if (order.mayClose()) {
-        // Some clients ask for the message and then wait for the close, as ioredis does with
-        // Sentinel.
-        connection.schedule(() -> close(connection), MaintenanceNotices.VALIDITY);
-      }
-    } else if (order.mayClose()) {
-      close(connection);
+    Reply message = to == null ? null : MaintenanceNotices.message(connection, sequence, to);
+    if (message == null) {
+      close(connection, order.closing());
+      return;
+    }
+    connection.move(new Notice(order.group(), ClientLibrary.of(connection), message));
+    // Some clients ask for the message and then wait for the close, as ioredis does with Sentinel.
+    connection.schedule(() -> close(connection, order.closing()), MaintenanceNotices.VALIDITY);
+  }
+
+  private void close(Connection connection, Closing closing) {
+    if (closing == Closing.NEVER || connection.isEnding()) {
+      return;
+    }
+    closed.increment();
+    if (closing == Closing.URGENT) {
+      connection.drainUrgently();
+    } else {
+      connection.drain();
     }
   }
 
-  private void close(Connection connection) {
-    if (!connection.isEnding()) {
-      closed.increment();
-      connection.drain();
+  private final class Notice implements MoveNotice {
+    private final ClientGroup group;
+    private final ClientLibrary library;
+    private final Reply message;
+
+    Notice(ClientGroup group, ClientLibrary library, Reply message) {
+      this.group = group;
+      this.library = library;
+      this.message = message;
+    }
+
+    @Override
+    public @Nullable Reply take() {
+      if (!group.isNotified()) {
+        return null;
+      }
+      notified.increment();
+      return message;
+    }
+
+    @Override
+    public boolean wouldLose(Command command) {
+      return library.loses(command);
     }
   }
 

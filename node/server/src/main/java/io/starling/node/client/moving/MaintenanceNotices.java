@@ -8,6 +8,8 @@ import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.pubsub.Subscriber;
+import io.starling.node.command.ClientContext;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.settings.ClientMoveSettings.Notifies;
@@ -30,8 +32,12 @@ public final class MaintenanceNotices implements ConnectionExtension {
   private static final AttributeKey<Wish> WANTED = AttributeKey.valueOf("moving-endpoint-type");
   private static final int SWITCH = 2;
 
-  /** The library is looked at only when needed: redis-py names itself after it has asked. */
-  private record Wish(EndpointType type, Notifies notifies) {}
+  /**
+   * The library is looked at only when needed: redis-py names itself after it has asked.
+   *
+   * @param configured the database and user that the client's handshake has chosen
+   */
+  private record Wish(EndpointType type, Notifies notifies, ClientContext configured) {}
 
   private final ClusterView cluster;
   private final Notifies notifies;
@@ -50,6 +56,14 @@ public final class MaintenanceNotices implements ConnectionExtension {
   @Override
   public void onReset(Connection connection) {
     connection.attribute(WANTED).set(null);
+  }
+
+  @Override
+  public void onBlocked(Connection connection) {
+    if (connection.attribute(WANTED).get() != null
+        && ClientLibrary.of(connection) == ClientLibrary.REDIS_PY) {
+      RelaxedTimeout.onBlocked(connection);
+    }
   }
 
   /** Libraries that ask by default carry on without notifications after an error. */
@@ -76,7 +90,7 @@ public final class MaintenanceNotices implements ConnectionExtension {
         .isEmpty()) {
       return Arguments.error("the nodes advertise no address of this moving-endpoint-type");
     }
-    connection.attribute(WANTED).set(new Wish(type, notifies));
+    connection.attribute(WANTED).set(new Wish(type, notifies, connection.session().context()));
     return Reply.OK;
   }
 
@@ -91,40 +105,66 @@ public final class MaintenanceNotices implements ConnectionExtension {
 
   /** Whether a client can be told to move. Cluster clients and Sentinels are not. Any thread. */
   static boolean areWanted(Connection connection) {
-    return typeFor(connection) != null;
+    return wishOf(connection) != null;
   }
 
-  private static @Nullable EndpointType typeFor(Connection connection) {
+  private static @Nullable Wish wishOf(Connection connection) {
     Wish wish = connection.mode() == PortMode.PLAIN ? connection.attribute(WANTED).get() : null;
     return wish != null
             && (wish.type() == EndpointType.NONE
                 || wish.notifies().includes(connection.session().libraryName()))
-        ? wish.type()
+        ? wish
         : null;
   }
 
   /**
-   * Tells a client to move, in its connection's loop.
-   *
-   * @param sequence the same for all connections of one decision, so that a pool acts once
-   * @return false if it cannot be told
+   * Whether a client wants MOVING, and would lose no more by it than by a closed connection. Any
+   * thread.
    */
-  static boolean send(Connection connection, long sequence, ClusterNode to) {
-    EndpointType type = typeFor(connection);
-    if (type == null
-        || connection.session().version() != RespVersion.RESP3
-        || !type.suits(to.host(), connection.localAddress())) {
+  static boolean areSafe(Connection connection) {
+    Wish wish = wishOf(connection);
+    if (wish == null) {
       return false;
     }
-    boolean named = type != EndpointType.NONE;
-    connection.pushMove(
-        new Reply.Aggregate(
-            Reply.Aggregate.Kind.PUSH,
-            List.of(
-                Reply.Bulk.of("MOVING"),
-                Reply.number(sequence),
-                Reply.number((named ? VALIDITY : VALIDITY_WITHOUT_ADDRESS).toSeconds()),
-                named ? Reply.Bulk.of(to.host() + ":" + to.ports().plain()) : Reply.NIL)));
-    return true;
+    ClientContext now = connection.session().context();
+    return switch (ClientLibrary.of(connection)) {
+      case LETTUCE -> true;
+      case REDIS_PY ->
+          !RelaxedTimeout.hasWaitedLong(connection) && Subscriber.of(connection) == null;
+      case GO_REDIS -> false;
+      case NODE_REDIS, OTHER ->
+          !connection.hasLastingState()
+              && now.database() == wish.configured().database()
+              && now.user().equals(wish.configured().user());
+    };
+  }
+
+  /**
+   * The MOVING for a client; null if it cannot use one.
+   *
+   * @param sequence the same for all connections of one decision, so that a pool acts once
+   */
+  static @Nullable Reply message(Connection connection, long sequence, ClusterNode to) {
+    Wish wish = wishOf(connection);
+    if (wish == null
+        || connection.session().version() != RespVersion.RESP3
+        || !wish.type().suits(to.host(), connection.localAddress())) {
+      return null;
+    }
+    boolean named = wish.type() != EndpointType.NONE;
+    return new Reply.Aggregate(
+        Reply.Aggregate.Kind.PUSH,
+        List.of(
+            Reply.Bulk.of("MOVING"),
+            Reply.number(sequence),
+            Reply.number((named ? VALIDITY : validityWithoutAddress(connection)).toSeconds()),
+            named ? Reply.Bulk.of(to.host() + ":" + to.ports().plain()) : Reply.NIL));
+  }
+
+  /** After a delay, Lettuce would close whichever connection it has by then. */
+  private static Duration validityWithoutAddress(Connection connection) {
+    return ClientLibrary.of(connection) == ClientLibrary.LETTUCE
+        ? Duration.ZERO
+        : VALIDITY_WITHOUT_ADDRESS;
   }
 }

@@ -60,6 +60,11 @@ final class ClientWatch {
     return watch;
   }
 
+  /** Also after a WATCH that failed, which must make EXEC abort. Any thread. */
+  static boolean exists(Connection connection) {
+    return connection.attribute(KEY).get() != null;
+  }
+
   /** Any thread; it may be a little out of date. */
   static int keyCount(Connection connection) {
     ClientWatch watch = connection.attribute(KEY).get();

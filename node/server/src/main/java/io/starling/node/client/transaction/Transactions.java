@@ -212,6 +212,11 @@ public final class Transactions implements ConnectionExtension {
     }
   }
 
+  /** Whether a connection is after WATCH or MULTI. */
+  public static boolean isOpen(Connection connection) {
+    return connection.session().transaction() != null || ClientWatch.exists(connection);
+  }
+
   /** For CLIENT LIST. */
   public static int watchedKeys(Connection connection) {
     return ClientWatch.keyCount(connection);
