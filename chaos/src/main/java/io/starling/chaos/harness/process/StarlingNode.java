@@ -151,8 +151,26 @@ public final class StarlingNode implements ServerUnderTest {
       String zone = zones == 1 ? "" : "zone" + (i % zones + 1);
       places.add(new Place(hosts.get(i), ports.subList(PORTS * i, PORTS * (i + 1)), zone));
     }
+    return nodesAt(places, program, directory);
+  }
+
+  /** Nodes of one cluster on different hosts, which all have the same plain port. */
+  public static List<ServerUnderTest> serversOnOnePort(
+      Program program, List<String> hosts, Path directory) {
+    int plain = FreePorts.find(1).getFirst();
+    List<Place> places = new ArrayList<>();
+    for (String host : hosts) {
+      List<Integer> ports = new ArrayList<>(FreePorts.find(PORTS - 1));
+      ports.addFirst(plain);
+      places.add(new Place(host, ports, ""));
+    }
+    return nodesAt(places, program, directory);
+  }
+
+  private static List<ServerUnderTest> nodesAt(
+      List<Place> places, Program program, Path directory) {
     List<ServerUnderTest> nodes = new ArrayList<>();
-    for (int i = 0; i < hosts.size(); i++) {
+    for (int i = 0; i < places.size(); i++) {
       nodes.add(new StarlingNode(program, directory, places, i));
     }
     return nodes;

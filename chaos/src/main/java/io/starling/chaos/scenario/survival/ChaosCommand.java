@@ -8,6 +8,7 @@ import io.starling.chaos.harness.faults.Scenario;
 import io.starling.chaos.harness.faults.State;
 import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
+import io.starling.chaos.scenario.clients.ClientsCommand;
 import io.starling.chaos.scenario.hotspot.HotSpotCommand;
 import io.starling.chaos.scenario.scaling.ReplayCommand;
 import io.starling.node.text.TextTable;
@@ -27,7 +28,12 @@ import picocli.CommandLine.Option;
 /** {@code starling chaos}. */
 @Command(
     name = "chaos",
-    subcommands = {HotSpotCommand.class, ReplayCommand.class, ResizeCommand.class},
+    subcommands = {
+      ClientsCommand.class,
+      HotSpotCommand.class,
+      ReplayCommand.class,
+      ResizeCommand.class
+    },
     commandListHeading = "%nScenarios with their own options:%n",
     header = "Inject faults into a local cluster and check its guarantees.",
     description = {

@@ -29,6 +29,8 @@ final class ChaosCommandTest {
         "--count -1",
         "--server memcached",
         "explode",
+        "clients --restarts 5",
+        "clients --libraries nowhere",
         "resize --grow-to 4",
         "resize --nodes 1",
         "hot-spot --phase never",
