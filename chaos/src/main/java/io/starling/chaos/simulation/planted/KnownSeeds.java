@@ -51,6 +51,7 @@ public final class KnownSeeds {
       case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE -> OptionalLong.of(39);
       case IGNORED_RECEIPT -> OptionalLong.of(42);
       case STALE_READ -> OptionalLong.of(49);
+      case FORGOTTEN_CLOCK -> OptionalLong.of(56);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
       case INCOMPLETE_SOURCE -> OptionalLong.of(90);
       case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(96);
