@@ -22,6 +22,7 @@ import io.starling.chaos.simulation.cluster.RunCharacter;
 import io.starling.chaos.simulation.cluster.StepView;
 import io.starling.chaos.simulation.cluster.Upgrade;
 import io.starling.chaos.simulation.cluster.Witness;
+import io.starling.chaos.simulation.fault.ClusterRestore;
 import io.starling.chaos.simulation.fault.Faults;
 import io.starling.chaos.simulation.fault.LossBudget;
 import io.starling.chaos.simulation.fault.Moves;
@@ -30,6 +31,7 @@ import io.starling.chaos.simulation.workload.ConnectionWorkloads;
 import io.starling.chaos.simulation.world.Digest;
 import io.starling.chaos.simulation.world.EventQueue;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.storage.id.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,11 +44,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run: a cluster comes up, clients use it while things go wrong; then faults stop, the cluster
- * must become whole again, every key is read, and the history is judged.
+ * must become whole again, every key is read, and the history is judged. Some clusters are then
+ * restored from snapshots.
  */
 public final class Simulation {
   private static final int OPERATIONS_MIN = 1000;
   private static final int FAULTS_MIN = 10;
+  private static final int RESTORED_ONE_IN = 4;
 
   /** One seed in many thousands needs more than {@link LinearizabilityChecker#STEPS_MAX}. */
   private static final long CHECKER_STEPS_MAX = 5_000_000;
@@ -79,6 +83,7 @@ public final class Simulation {
   private final Health health;
   private final Availability availability;
   private final StepView view;
+  private final SplittableRandom restoring;
   private List<String> undecided = List.of();
 
   private Simulation(RunSetup setup, long horizonNanos) {
@@ -110,6 +115,7 @@ public final class Simulation {
     this.applications = new Applications(cluster, random.split());
     this.connections = new ConnectionWorkloads(cluster, random.split(), setup.changesLayout());
     this.repartitioning = new Repartitioning(cluster, random.split());
+    this.restoring = random.split();
     this.health = new Health(cluster);
     this.availability = new Availability(cluster);
     this.view = new StepView(cluster);
@@ -238,6 +244,17 @@ public final class Simulation {
       awaitEndOf(health::leftOfLargeRequests, Invariant.I37, RECOVERY_MAX);
     }
     runUntil(health::auditPages, RECOVERY_MAX, () -> everywhere("garbage is not freed"));
+    if (isRestored()) {
+      new ClusterRestore(cluster, restoring, this::step).run();
+    }
+  }
+
+  /** The restore's checks need keys that stay where they were written. */
+  private boolean isRestored() {
+    return restoring.nextInt(RESTORED_ONE_IN) == 0
+        && cluster.level().current() == FeatureLevel.LATEST
+        && !setup.changesLayout()
+        && !cluster.character().mayEvict();
   }
 
   /** An operator who leaves early gives the rules time to merge what it has split. */

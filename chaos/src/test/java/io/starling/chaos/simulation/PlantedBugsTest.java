@@ -121,9 +121,10 @@ class PlantedBugsTest {
           backups.getLast().crash();
           stage.use(100);
           stage.pass(Duration.ofSeconds(4));
-          primary.crash();
           backups.getFirst().rollBack(image);
-          backups.forEach(Machine::start);
+          backups.getFirst().start();
+          primary.crash();
+          backups.getLast().start();
           stage.pass(Duration.ofSeconds(15));
           primary.start();
         });

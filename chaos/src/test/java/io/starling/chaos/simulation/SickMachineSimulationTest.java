@@ -89,9 +89,10 @@ class SickMachineSimulationTest {
     backups.getLast().crash();
     stage.use(100);
     stage.pass(Duration.ofSeconds(4));
-    sick.crash();
     backups.getFirst().rollBack(image);
-    backups.forEach(Machine::start);
+    backups.getFirst().start();
+    sick.crash();
+    backups.getLast().start();
     stage.pass(Duration.ofSeconds(15));
     for (Machine backup : backups) {
       assertFalse(stage.cluster().replica(backup.id(), 0).isServing());

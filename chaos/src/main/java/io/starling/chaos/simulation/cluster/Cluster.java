@@ -78,11 +78,11 @@ public final class Cluster implements Post {
   @Override
   public void send(Machine from, NodeId to, PeerMessage message) {
     Machine target = find(to);
-    if (target == null || sabotage.loses(to, message)) {
+    NodeProcess sender = from.process();
+    if (target == null || sender == null || sabotage.loses(to, message)) {
       return;
     }
     message.tell(witness.coverage()::happened);
-    NodeId sender = from.id();
     NodeProcess meant = target.process();
     note(message, () -> from + " -> " + target);
     network.carry(
@@ -106,6 +106,7 @@ public final class Cluster implements Post {
         || sender == null
         || receiver == null
         || !network.isConnected(from.index(), target.index())
+        || !sender.lineage().dial(receiver.lineage())
         || !peerQueues.hasRoomFor(said)) {
       return false;
     }
@@ -119,12 +120,17 @@ public final class Cluster implements Post {
     network.carryConnected(
         from.index(),
         target.index(),
-        () -> receiver.inLoop(() -> deliver(self, receiver, target, message)),
+        () -> receiver.inLoop(() -> deliver(sender, receiver, target, message)),
         () -> {
           sender.dispatcher().disconnected(to);
           receiver.dispatcher().disconnected(self);
         });
     return true;
+  }
+
+  @Override
+  public boolean reaches(Machine one, Machine other) {
+    return !network.isCut(one.index(), other.index()) && !network.isCut(other.index(), one.index());
   }
 
   @Override
@@ -137,7 +143,12 @@ public final class Cluster implements Post {
     }
   }
 
-  private void deliver(NodeId sender, NodeProcess receiver, Machine target, PeerMessage message) {
+  private void deliver(
+      NodeProcess from, NodeProcess receiver, Machine target, PeerMessage message) {
+    if (!from.lineage().dial(receiver.lineage())) {
+      return;
+    }
+    NodeId sender = from.lineage().node();
     note(message, () -> target + " <- " + sender);
     receiver.receive(sabotage.sender(sender, target.id(), message), message);
   }

@@ -34,6 +34,7 @@ public final class Machine implements SimulatedDisk.Observer {
   private final MachineTime time;
   private SkewedClock clock;
   private boolean rolledBack;
+  private boolean restoredWithAll;
   private SimulatedDisk disk;
   private PrefixWatch prefixes;
   private NodeId id;
@@ -227,6 +228,16 @@ public final class Machine implements SimulatedDisk.Observer {
     torn.clear();
     context.witness().epochs().rolledBack(id);
     context.witness().leases().rolledBack(id);
+  }
+
+  /** The same as part of a restore of all machines, which its node need not notice. */
+  public void restoreWithAll(DiskImage image) {
+    rollBack(image);
+    restoredWithAll = true;
+  }
+
+  boolean wasRestoredWithAll() {
+    return restoredWithAll;
   }
 
   boolean wasRolledBack() {

@@ -9,21 +9,28 @@ import io.starling.gossip.lineage.LineageRecord;
 import io.starling.gossip.lineage.Lineages;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
-import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the server's {@link Lineages} on a simulated node. There is no handshake: a process that
- * starts reads what every other machine knows of it, as if all were reachable.
+ * Runs the server's {@link Lineages} on a simulated node. The handshake takes no time, and happens
+ * when the first message between two processes arrives.
  */
 final class NodeLineage implements Lineages.Output {
+  private final NodeId node;
   private final Machine machine;
   private final SimulationContext context;
   private final NodeProcess process;
   private final Lineages lineages;
+
+  /** By machine, the process that this one has connected to. */
+  private final @Nullable NodeLineage[] connections;
+
   private long changeCount;
 
   NodeLineage(Machine machine, SimulationContext context, NodeProcess process, long runId) {
+    this.node = machine.id();
+    this.connections = new NodeLineage[context.character().machines()];
     this.machine = machine;
     this.context = context;
     this.process = process;
@@ -37,31 +44,89 @@ final class NodeLineage implements Lineages.Output {
             this);
   }
 
+  NodeId node() {
+    return node;
+  }
+
   void start() {
     process.shard().setRepairing(lineages.isRepairing());
-    List<Machine> others =
-        context.post().machines().stream()
-            .filter(other -> other != machine && other.stay().isHere())
-            .toList();
-    for (Machine other : others) {
-      LineageRecord known = knownAt(other);
-      lineages.testified(new Testimony(other.id(), known.own(), known.of(machine.id()), Twin.NONE));
+    inquire();
+  }
+
+  /**
+   * Asks the processes that it reaches. A single rollback is noticed only if a witness answers
+   * before another peer, so such a node goes on asking until one has.
+   */
+  private void inquire() {
+    boolean isWitnessed = false;
+    boolean hasMetWitness = false;
+    for (Machine other : context.post().machines()) {
+      NodeProcess running = other.process();
+      if (other == machine || !other.stay().isHere()) {
+        continue;
+      }
+      isWitnessed |= isOutdatedBy(other.disk().lineage().of(node));
+      if (running != null && !other.isPaused() && context.post().reaches(machine, other)) {
+        hear(running.lineage());
+        hasMetWitness |= isOutdatedBy(running.lineage().lineages.witnessed(node));
+      }
     }
-    lineages.endInquiry();
-    for (Machine other : others) {
-      boolean unused = lineages.admit(other.id(), knownAt(other).own());
+    if (!isWitnessed || hasMetWitness || machine.wasRestoredWithAll()) {
+      lineages.endInquiry();
     }
   }
 
-  private static LineageRecord knownAt(Machine other) {
-    NodeProcess running = other.process();
-    return running == null
-        ? other.disk().lineage()
-        : new LineageRecord(
-            running.lineage().lineages.own(), running.lineage().lineages.table(), false);
+  private boolean isOutdatedBy(Lineage witnessed) {
+    return lineages.own().relativeTo(witnessed) == Lineage.Order.EARLIER;
+  }
+
+  /** Whether the two processes are connected, if need be by a handshake now. */
+  boolean dial(NodeLineage acceptor) {
+    if (acceptor == this || connections[acceptor.machine.index()] == acceptor) {
+      return true;
+    }
+    if (!process.isAlive() || !acceptor.process.isAlive()) {
+      return false;
+    }
+    boolean declines = declines(acceptor);
+    boolean isDeclined = acceptor.declines(this);
+    hear(acceptor);
+    if (declines && !isDeclined && !acceptor.lineages.hasJoined()) {
+      acceptor.hear(this);
+    }
+    if (declines || isDeclined || !acceptor.admit(this) || !admit(acceptor)) {
+      return false;
+    }
+    connectTo(acceptor);
+    acceptor.connectTo(this);
+    return true;
+  }
+
+  private boolean declines(NodeLineage peer) {
+    return !lineages.isOpen()
+        || !peer.lineages.own().relativeTo(lineages.witnessed(peer.node)).isCurrent();
+  }
+
+  private void hear(NodeLineage acceptor) {
+    Lineages theirs = acceptor.lineages;
+    lineages.testified(
+        new Testimony(acceptor.node, theirs.own(), theirs.witnessed(node), Twin.NONE));
+  }
+
+  private boolean admit(NodeLineage peer) {
+    return lineages.admit(peer.node, peer.lineages.own());
+  }
+
+  private void connectTo(NodeLineage peer) {
+    connections[peer.machine.index()] = peer;
+    var table = lineages.table();
+    peer.process.inLoop(() -> peer.lineages.receive(node, table));
   }
 
   void tick() {
+    if (lineages.isInquiring()) {
+      inquire();
+    }
     long count = machine.disk().changeCount();
     lineages.tick(count != changeCount, process.control().members().size() > 1);
     changeCount = count;

@@ -17,6 +17,9 @@ interface Post {
    */
   boolean sendConnected(Machine from, NodeId to, ForwardMessage message);
 
+  /** Whether the link between two machines works both ways. */
+  boolean reaches(Machine one, Machine other);
+
   /** A process has died, and its connections have ended. */
   void hungUp(NodeId node);
 

@@ -60,7 +60,7 @@ final class InjectedFault {
       case CLOCK_DRIFT -> drift();
       case WALL_CLOCK_JUMP -> jump();
       case WRONG_CLOCK -> sick().wrongClock();
-      case ROLLBACK -> sick().rollBackLater();
+      case ROLLBACK -> new DiskRollback(cluster, machine, budget, random).rollBackLater();
       case SLOW_NODE -> sick().slowDown();
       case CUT_LINK -> sick().cutFrom(cluster.machines().get(another()));
     };

@@ -149,6 +149,15 @@ public final class SimulatedNetwork {
     }
   }
 
+  /** Ends the effect of {@link #heal} on later faults. */
+  public void allowFaults() {
+    healed = false;
+  }
+
+  public boolean isCut(int from, int to) {
+    return cut[from][to];
+  }
+
   /** Machines on this network. */
   public int machines() {
     return cut.length;
