@@ -371,6 +371,11 @@ public final class SegmentCopy {
     return floor;
   }
 
+  /** An earlier process has purged through this version, of which no entry may be left. */
+  public void resumeFrom(Version purged) {
+    entries.saw(purged);
+  }
+
   /** The highest version that was ever seen here since {@link #open}. */
   public Version highestVersion() {
     return entries.highest();

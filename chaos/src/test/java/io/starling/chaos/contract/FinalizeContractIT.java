@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/** Finalizes the data directories of the releases with feature levels 1 to 3. */
+/** Finalizes the data directories of the releases with feature levels 1 to 4. */
 @Tag("long")
 class FinalizeContractIT {
   private static final String FINALIZE = "/api/cluster/upgrade-finalize";
@@ -70,7 +70,7 @@ class FinalizeContractIT {
         // The state of a node that crashed right after the first step.
         Path data = release.unpack("draining", scratch);
         Path identity = data.resolve("identity");
-        Files.writeString(identity, Files.readString(identity).replace("format 2", "format 5"));
+        Files.writeString(identity, Files.readString(identity).replace("format 2", "format 6"));
         try (ContractNode third = new ContractNode(data, first.asSeed())) {
           for (ContractNode node : List.of(first, second, third, newcomer)) {
             assertFinalized(release, node);
@@ -81,7 +81,7 @@ class FinalizeContractIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"2a0d317b", "6c098504"})
+  @ValueSource(strings = {"2a0d317b", "6c098504", "78f7a8a8"})
   void aClusterOfALaterReleaseIsFinalizedWithEveryTypeAndDatabase(String commit) throws Exception {
     Release typed = new Release(Release.FIXTURES.resolve(commit));
     try (ContractNode first = new ContractNode(typed.unpack("member-1", scratch));
@@ -97,7 +97,7 @@ class FinalizeContractIT {
         }
         first.await(
             "the last switch",
-            () -> JSON.std.mapFrom(first.call(FINALIZE, CONFIRMED)).get("level").equals(4));
+            () -> JSON.std.mapFrom(first.call(FINALIZE, CONFIRMED)).get("level").equals(5));
         for (ContractNode node : nodes) {
           assertFinalized(typed, node);
         }
@@ -134,9 +134,9 @@ class FinalizeContractIT {
   }
 
   private static void assertFinalized(Release release, ContractNode node) throws Exception {
-    node.await("level 4", () -> node.call("/metrics", "").contains("starling_feature_level 4"));
-    assertEquals(4, node.status().get("featureLevel"));
-    assertFormat(5, node);
+    node.await("level 5", () -> node.call("/metrics", "").contains("starling_feature_level 5"));
+    assertEquals(5, node.status().get("featureLevel"));
+    assertFormat(6, node);
     release.assertServedBy(node);
     try (RespConnection redis = RespConnection.authenticated(node.port)) {
       assertEquals("1", redis.call("RPUSH list a").text());

@@ -182,7 +182,7 @@ class LostMessageTest {
         case PeerMessage.PubSub pubSub -> false;
         case PeerMessage.Probe probe -> false;
         case PeerMessage.Ping ping -> false;
-        case PeerMessage.LineageTable table -> false;
+        case PeerMessage.Lineages table -> false;
       };
     }
 

@@ -28,6 +28,11 @@ public interface ChainOutput {
   /** Whether this node's copy may become the primary: it is present and not suspect. */
   boolean isFitToLead();
 
+  /** What this node proposes to follow a configuration whose primary does not serve. */
+  default Configuration failover(Configuration known, NodeId primary) {
+    return known.withPrimary(primary);
+  }
+
   /** Whether gossip may not yet have told this node of epochs that it has forgotten. */
   default boolean mayBeOutdated() {
     return false;

@@ -2,6 +2,7 @@ package io.starling.gossip.agreement;
 
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -27,8 +28,16 @@ public record Configuration(
   /** Most members that a configuration may have. */
   public static final int MEMBERS_MAX = 15;
 
-  /** A forced configuration skips more than this many epochs; a decided one skips none. */
+  /** A forced configuration skips more than this many epochs. */
   public static final long FORCED_EPOCH_GAP = 1_000_000;
+
+  /** Twice the epochs that a segment may go through between the snapshots of its members' disks. */
+  private static final long RESTART_GAP_MIN = 1_000;
+
+  private static final long RESTART_GAP_MAX = FORCED_EPOCH_GAP / 10;
+
+  /** Restarts use up no more than half of the epochs that stored entries have room for. */
+  private static final long RESTART_EPOCH_MAX = Integer.MAX_VALUE / 2;
 
   public Configuration {
     members = List.copyOf(new TreeSet<>(members));
@@ -90,6 +99,32 @@ public record Configuration(
     return new Configuration(segment, epoch + 1, next, members, featureLevel, foundingCopies);
   }
 
+  /**
+   * Like {@link #withPrimary}, for a proposer that has seen no primary at work since it started.
+   * Its disk may be a snapshot, so it skips the epochs that a later snapshot of another member may
+   * know (docs/design/rollbacks.md#epochs).
+   *
+   * @param diskAge the time since the disk was last written. An older one skips further, since that
+   *     later snapshot may be from after another restart
+   */
+  public Configuration afterRestart(NodeId next, Duration diskAge) {
+    long forAge = (long) (100 * Math.sqrt(Math.max(0, diskAge.toMillis()) / 1000.0));
+    long gap = skipsAfterRestart() ? Math.min(RESTART_GAP_MIN + forAge, RESTART_GAP_MAX) : 1;
+    return new Configuration(segment, epoch + gap, next, members, featureLevel, foundingCopies);
+  }
+
+  /** Whether {@link #afterRestart} skips epochs. The first is never opened, so it has no past. */
+  public boolean skipsAfterRestart() {
+    return featureLevel >= FeatureLevel.RESTORABLE && epoch > 1 && epoch < RESTART_EPOCH_MAX;
+  }
+
+  /** Whether the members may decide that configuration as the next one. */
+  boolean mayPrecede(Configuration next) {
+    long gap = next.epoch - epoch;
+    return next.segment == segment
+        && (gap == 1 || (skipsAfterRestart() && gap >= RESTART_GAP_MIN && gap <= RESTART_GAP_MAX));
+  }
+
   /** The next configuration, with other members. */
   public Configuration withMembers(NodeId nextPrimary, List<NodeId> nextMembers) {
     return new Configuration(
@@ -116,6 +151,11 @@ public record Configuration(
   /** Whether a configuration was {@link #forced} between an earlier epoch and this one. */
   public boolean wasForcedSince(long earlierEpoch) {
     return epoch - earlierEpoch > FORCED_EPOCH_GAP;
+  }
+
+  /** Whether epochs were skipped {@link #afterRestart} since an earlier one, or a few before it. */
+  public boolean wasRestartedSince(long earlierEpoch) {
+    return featureLevel >= FeatureLevel.RESTORABLE && epoch - earlierEpoch > RESTART_GAP_MIN / 2;
   }
 
   public boolean hasMember(NodeId node) {

@@ -259,7 +259,7 @@ public final class ConfigurationChain {
     } else if (state.isWedged() && member) {
       attempts = 0;
       NodeId next = output.isFitToLead() ? self : state.known().primary();
-      startAttempt(state.known().withPrimary(next), nowNanos);
+      startAttempt(output.failover(state.known(), next), nowNanos);
     }
   }
 
@@ -425,8 +425,7 @@ public final class ConfigurationChain {
 
   private void accept(NodeId from, Propose propose, long nowNanos) {
     if (!isForOpenInstance(from, propose.known(), propose.ballot())
-        || propose.value().epoch() != state.nextEpoch()
-        || propose.value().segment() != state.known().segment()) {
+        || !state.known().mayPrecede(propose.value())) {
       return;
     }
     Ballot promised = state.promised();

@@ -25,7 +25,7 @@ final class Proposal {
   private @Nullable Configuration value;
 
   Proposal(Configuration known, Ballot ballot, Configuration wanted) {
-    if (wanted.epoch() != known.epoch() + 1) {
+    if (!known.mayPrecede(wanted)) {
       throw new IllegalArgumentException(
           "proposal " + wanted + " is not for the epoch after " + known);
     }

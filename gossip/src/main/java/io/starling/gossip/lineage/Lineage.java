@@ -22,8 +22,9 @@ public record Lineage(long generation, List<Run> runs) {
    * @param id random
    * @param progress rises about once a second while the directory changes
    * @param repairs whether it began by disowning a directory that had been rolled back
+   * @param restoredAtMillis when it did so as part of a restore of the cluster; otherwise 0
    */
-  public record Run(long id, long progress, boolean repairs) {}
+  public record Run(long id, long progress, boolean repairs, long restoredAtMillis) {}
 
   /** Where one lineage stands relative to another. */
   public enum Order {
@@ -46,15 +47,19 @@ public record Lineage(long generation, List<Run> runs) {
   }
 
   Lineage withRun(long id, boolean repairs) {
+    return with(new Run(id, 0, repairs, 0));
+  }
+
+  Lineage with(Run run) {
     List<Run> next = new ArrayList<>(runs.subList(runs.size() == RUNS_MAX ? 1 : 0, runs.size()));
-    next.add(new Run(id, 0, repairs));
+    next.add(run);
     return new Lineage(generation + 1, next);
   }
 
   Lineage advanced() {
     List<Run> next = new ArrayList<>(runs);
     Run last = next.removeLast();
-    next.add(new Run(last.id(), last.progress() + 1, last.repairs()));
+    next.add(new Run(last.id(), last.progress() + 1, last.repairs(), last.restoredAtMillis()));
     return new Lineage(generation, next);
   }
 
@@ -73,6 +78,16 @@ public record Lineage(long generation, List<Run> runs) {
       }
     }
     return order(byGeneration);
+  }
+
+  long restoredAtMillis() {
+    return runs.stream().mapToLong(Run::restoredAtMillis).max().orElse(0);
+  }
+
+  /** A repair continues the latest lineage that its node could learn, and others may know more. */
+  boolean supersedes(Lineage known) {
+    Order order = relativeTo(known);
+    return order == Order.LATER || (order == Order.DIVERGED && disowns(known));
   }
 
   /** Whether it has a repair that the other lacks, and the other has none that it lacks. */

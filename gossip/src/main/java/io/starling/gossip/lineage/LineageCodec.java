@@ -9,25 +9,28 @@ import io.starling.gossip.lineage.wire.RunProto;
 import io.starling.storage.id.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Lineages as Protobuf. Malformed input throws {@link IllegalArgumentException}. */
 public final class LineageCodec {
   private LineageCodec() {}
 
-  public static byte[] encode(Map<NodeId, Lineage> table) {
+  public static byte[] encode(LineageTable table) {
     return toProto(table).toByteArray();
   }
 
   public static byte[] encode(LineageRecord record) {
     return LineageRecordProto.newBuilder()
         .setOwn(toProto(record.own()))
-        .setWitnessed(toProto(record.witnessed()))
+        .setWitnessed(toProto(LineageTable.confirmed(record.witnessed())))
         .setRepairing(record.repairing())
+        .setStoredAtMillis(record.storedAtMillis())
         .build()
         .toByteArray();
   }
 
-  public static Map<NodeId, Lineage> decodeTable(byte[] bytes) {
+  public static LineageTable decodeTable(byte[] bytes) {
     try {
       return fromProto(LineageTableProto.parseFrom(bytes));
     } catch (InvalidProtocolBufferException malformed) {
@@ -39,7 +42,10 @@ public final class LineageCodec {
     try {
       LineageRecordProto proto = LineageRecordProto.parseFrom(bytes);
       return new LineageRecord(
-          fromProto(proto.getOwn()), fromProto(proto.getWitnessed()), proto.getRepairing());
+          fromProto(proto.getOwn()),
+          fromProto(proto.getWitnessed()).lineages(),
+          proto.getRepairing(),
+          proto.getStoredAtMillis());
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException("malformed lineage record", malformed);
     }
@@ -52,20 +58,24 @@ public final class LineageCodec {
           RunProto.newBuilder()
               .setId(run.id())
               .setProgress(run.progress())
-              .setRepairs(run.repairs()));
+              .setRepairs(run.repairs())
+              .setRestoredAtMillis(run.restoredAtMillis()));
     }
     return proto.build();
   }
 
-  private static LineageTableProto toProto(Map<NodeId, Lineage> table) {
-    LineageTableProto.Builder proto = LineageTableProto.newBuilder();
-    table.forEach(
-        (node, lineage) ->
-            proto.addNodes(
-                NodeLineageProto.newBuilder()
-                    .setNodeHigh(node.high())
-                    .setNodeLow(node.low())
-                    .setLineage(toProto(lineage))));
+  private static LineageTableProto toProto(LineageTable table) {
+    LineageTableProto.Builder proto = LineageTableProto.newBuilder().setSettled(table.settled());
+    table
+        .lineages()
+        .forEach(
+            (node, lineage) ->
+                proto.addNodes(
+                    NodeLineageProto.newBuilder()
+                        .setNodeHigh(node.high())
+                        .setNodeLow(node.low())
+                        .setLineage(toProto(lineage))
+                        .setUnconfirmed(table.unconfirmed().contains(node))));
     return proto.build();
   }
 
@@ -73,15 +83,26 @@ public final class LineageCodec {
     return new Lineage(
         proto.getGeneration(),
         proto.getRunsList().stream()
-            .map(run -> new Lineage.Run(run.getId(), run.getProgress(), run.getRepairs()))
+            .map(
+                run ->
+                    new Lineage.Run(
+                        run.getId(),
+                        run.getProgress(),
+                        run.getRepairs(),
+                        run.getRestoredAtMillis()))
             .toList());
   }
 
-  private static Map<NodeId, Lineage> fromProto(LineageTableProto proto) {
-    Map<NodeId, Lineage> table = new LinkedHashMap<>();
-    for (NodeLineageProto node : proto.getNodesList()) {
-      table.put(new NodeId(node.getNodeHigh(), node.getNodeLow()), fromProto(node.getLineage()));
+  private static LineageTable fromProto(LineageTableProto proto) {
+    Map<NodeId, Lineage> lineages = new LinkedHashMap<>();
+    Set<NodeId> unconfirmed = new TreeSet<>();
+    for (NodeLineageProto each : proto.getNodesList()) {
+      NodeId node = new NodeId(each.getNodeHigh(), each.getNodeLow());
+      lineages.put(node, fromProto(each.getLineage()));
+      if (each.getUnconfirmed()) {
+        unconfirmed.add(node);
+      }
     }
-    return table;
+    return new LineageTable(lineages, unconfirmed, proto.getSettled());
   }
 }

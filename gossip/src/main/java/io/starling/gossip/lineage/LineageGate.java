@@ -20,8 +20,10 @@ public interface LineageGate {
    *
    * @param theirs the peer's own lineage
    * @param ofThisNode the latest lineage that the peer knows of this node
+   * @param unconfirmed whether the peer knows that only from disks
    */
-  record Testimony(NodeId peer, Lineage theirs, Lineage ofThisNode, Twin twin) {}
+  record Testimony(
+      NodeId peer, Lineage theirs, Lineage ofThisNode, boolean unconfirmed, Twin twin) {}
 
   /** This directory's lineage, as far as it is on disk. */
   default Lineage own() {
@@ -30,6 +32,19 @@ public interface LineageGate {
 
   default Lineage witnessed(NodeId peer) {
     return Lineage.NONE;
+  }
+
+  /**
+   * Whether the witnessed lineage is known only from disks, so that it may belong to the time after
+   * the peer's snapshot. Always false below feature level 5.
+   */
+  default boolean isUnconfirmed(NodeId peer) {
+    return false;
+  }
+
+  /** Whether this node follows the peer if that has diverged, as after a restore. */
+  default boolean mayGiveWayTo(NodeId peer) {
+    return false;
   }
 
   /** Whether this node takes connections at all. */

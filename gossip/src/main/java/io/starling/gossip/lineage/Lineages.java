@@ -3,34 +3,34 @@ package io.starling.gossip.lineage;
 import io.starling.gossip.lineage.Lineage.Order;
 import io.starling.gossip.lineage.LineageGate.Testimony;
 import io.starling.gossip.lineage.LineageGate.Twin;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node's own lineage and those that it has witnessed. It judges whether this process started on
- * an outdated copy of its directory (docs/design/rollbacks.md).
+ * an outdated copy of its directory, or in a restored cluster (docs/design/rollbacks.md).
  *
  * <pre>
  * INQUIRING, UNJOINED -> CLONED:    the original is running
  * INQUIRING           -> UNJOINED:  no peer knows a later state
  * UNJOINED            -> INQUIRING: a peer does, so all are asked again
  * INQUIRING           -> REPAIRING: a peer does
+ * UNJOINED, JOINED    -> REPAIRING: peers have gone on from disks that are older than this one
  * REPAIRING           -> JOINED:    all copies and votes are durably disowned
  * UNJOINED            -> JOINED:    a peer has admitted it
  * </pre>
  *
- * Only a process that has not joined believes a peer about itself, so a stray copy cannot make a
- * running node doubt its data. Safe in any thread.
+ * Only a process that has not joined believes a peer about itself, and only an unconfirmed lineage
+ * gives way. So a stray copy cannot make a running cluster doubt its data. Safe in any thread.
  */
 public final class Lineages implements LineageGate {
-  private static final int WITNESSED_MAX = 512;
-
   /** In so many ticks with a peer, gossip has told a repairing node of every configuration. */
   private static final int GOSSIP_TICKS = 10;
 
@@ -40,11 +40,11 @@ public final class Lineages implements LineageGate {
   /** A node whose peers are gone for good must not wait for ever. */
   private static final int REPAIR_TICKS_MAX = 600;
 
-  /** A connection whose process has ended is closed within so many ticks. */
-  private static final int DISPUTE_TICKS = 15;
+  /** In so many ticks, a peer that has stayed up has confirmed the lineages that it knows. */
+  private static final int RIVAL_TICKS = 3;
 
-  /** For so long, progress may still arrive that a process sent before it ended. */
-  private static final int IN_FLIGHT_TICKS = 3;
+  /** A cluster that has run for so many ticks gives way to no other. */
+  private static final int SETTLE_TICKS = 600;
 
   /** The effects. No method blocks. */
   public interface Output {
@@ -54,10 +54,15 @@ public final class Lineages implements LineageGate {
     boolean isConnected(NodeId peer);
 
     /** Sends lineages to all connected peers. */
-    void broadcast(Map<NodeId, Lineage> table);
+    void broadcast(LineageTable table);
 
     /** Disowns all copies and votes, and runs a task when that is on disk. */
     void rolledBack(NodeId witness, Runnable then);
+
+    /** The same if the whole cluster was restored, so that these copies may be the latest. */
+    void restored(Runnable then);
+
+    long wallMillis();
 
     /** Gossip has told the node of all segments and epochs that it had forgotten. */
     void repaired();
@@ -73,49 +78,54 @@ public final class Lineages implements LineageGate {
 
   private final NodeId self;
   private final long runId;
-  private final BooleanSupplier isEnabled;
+  private final IntSupplier featureLevel;
   private final Output output;
-  private final LinkedHashMap<NodeId, Lineage> witnessed;
+  private final WitnessedLineages witnessed;
 
   /** Those that the data directory knew. Any other may have joined since it was rolled back. */
   private final Set<NodeId> formerPeers;
 
-  /** What was said against a connected node. Its connection may only be half open. */
-  private final Map<NodeId, Lineage> disputed = new LinkedHashMap<>();
-
-  private int disputeTicks;
   private Phase phase;
   private Lineage own;
   private boolean repairing;
   private boolean hasRun;
   private boolean changed;
   private boolean storing;
-  private boolean witnessedMore;
   private int unwitnessedTicks;
   private int gossipTicks;
   private int repairTicks;
   private boolean suspectsTwin;
-  private @Nullable Testimony latestRollback;
+  private int rivalTicks;
+  private int joinedTicks;
+  private boolean restored;
+
+  /** Whether a peer, or one that it has heard from, has run since this node last did. */
+  private boolean clusterStayedUp;
+
+  /** A peer that knows a later state of this directory. */
+  private @Nullable NodeId witness;
+
+  /** As peers have witnessed it. */
+  private Lineage latestOfThisNode = Lineage.NONE;
 
   /**
    * @param inquires whether the node admits nobody until {@link #endInquiry}
    * @param runId random
-   * @param isEnabled whether the feature level allows lineages
    */
   public Lineages(
       NodeId self,
       LineageRecord stored,
       boolean inquires,
       long runId,
-      BooleanSupplier isEnabled,
+      IntSupplier featureLevel,
       Output output) {
     this.self = self;
     this.runId = runId;
-    this.isEnabled = isEnabled;
+    this.featureLevel = featureLevel;
     this.output = output;
     this.own = stored.own();
-    this.witnessed = new LinkedHashMap<>(stored.witnessed());
-    this.formerPeers = new TreeSet<>(witnessed.keySet());
+    this.witnessed = new WitnessedLineages(self, stored.witnessed(), output::isConnected);
+    this.formerPeers = new TreeSet<>(stored.witnessed().keySet());
     this.repairing = stored.repairing();
     this.phase = inquires ? Phase.INQUIRING : Phase.UNJOINED;
   }
@@ -127,7 +137,21 @@ public final class Lineages implements LineageGate {
 
   @Override
   public synchronized Lineage witnessed(NodeId peer) {
-    return peer.equals(self) ? own : witnessed.getOrDefault(peer, Lineage.NONE);
+    return peer.equals(self) ? own : witnessed.of(peer);
+  }
+
+  @Override
+  public synchronized boolean isUnconfirmed(NodeId peer) {
+    return allowsRestores() && witnessed.isUnconfirmed(peer);
+  }
+
+  @Override
+  public synchronized boolean mayGiveWayTo(NodeId peer) {
+    return allowsRestores() && witnessed.mayGiveWayTo(peer);
+  }
+
+  private boolean allowsRestores() {
+    return featureLevel.getAsInt() >= FeatureLevel.RESTORABLE;
   }
 
   @Override
@@ -171,26 +195,41 @@ public final class Lineages implements LineageGate {
 
   @Override
   public synchronized void testified(Testimony testimony) {
-    Order order = own.relativeTo(testimony.ofThisNode());
-    boolean credible =
-        order != Order.DIVERGED
-            && (testimony.peer().equals(self)
-                || testimony.theirs().relativeTo(witnessed(testimony.peer())) != Order.DIVERGED);
-    if (!credible || (phase != Phase.INQUIRING && phase != Phase.UNJOINED)) {
+    NodeId peer = testimony.peer();
+    if (own.relativeTo(testimony.ofThisNode()) == Order.DIVERGED) {
       return;
     }
+    if (!peer.equals(self) && testimony.theirs().relativeTo(witnessed(peer)) == Order.DIVERGED) {
+      if (testimony.twin() == Twin.NONE && mayGiveWayTo(peer)) {
+        witnessed.noteIfRival(peer, testimony.theirs());
+        noteOwn(testimony.ofThisNode());
+      }
+    } else if (phase == Phase.INQUIRING || phase == Phase.UNJOINED) {
+      believe(testimony);
+    }
+  }
+
+  private void believe(Testimony testimony) {
+    clusterStayedUp |= !testimony.unconfirmed() && !testimony.ofThisNode().equals(Lineage.NONE);
     if (testimony.twin() == Twin.RUNNING) {
       phase = Phase.CLONED;
     } else if (testimony.twin() == Twin.UNCERTAIN) {
       suspectsTwin = true;
-    } else if (order == Order.EARLIER) {
-      if (latestRollback == null
-          || supersedes(testimony.ofThisNode(), latestRollback.ofThisNode())) {
-        latestRollback = testimony;
+    } else if (own.relativeTo(testimony.ofThisNode()) == Order.EARLIER) {
+      if (noteOwn(testimony.ofThisNode()) || witness == null) {
+        witness = testimony.peer();
       }
       // Others may know more, or know that the original is running.
       phase = Phase.INQUIRING;
     }
+  }
+
+  private boolean noteOwn(Lineage witnessedElsewhere) {
+    boolean isLatest = witnessedElsewhere.supersedes(latestOfThisNode);
+    if (isLatest) {
+      latestOfThisNode = witnessedElsewhere;
+    }
+    return isLatest;
   }
 
   /** Whether a peer has reported a twin that may still run, since the last call. */
@@ -202,75 +241,64 @@ public final class Lineages implements LineageGate {
 
   /** All peers that could be reached have testified. */
   public synchronized void endInquiry() {
-    if (phase == Phase.INQUIRING) {
-      phase = Phase.UNJOINED;
-      if (latestRollback != null) {
-        repair(latestRollback);
-      }
+    if (phase != Phase.INQUIRING) {
+      return;
+    }
+    phase = Phase.UNJOINED;
+    NodeId knowsMore = witness;
+    // Late nodes disown their votes before they admit each other, or they could open a segment too.
+    if ((knowsMore != null || witnessed.hasUnrepairedRival())
+        && !clusterStayedUp
+        && allowsRestores()) {
+      restore();
+    } else if (knowsMore != null) {
+      Lineage latest = latestOfThisNode;
+      beginRepair();
+      output.rolledBack(knowsMore, () -> disowned(latest, 0));
     }
   }
 
-  private void repair(Testimony testimony) {
+  private void restore() {
+    Lineage latest = latestOfThisNode.relativeTo(own) == Order.LATER ? latestOfThisNode : own;
+    beginRepair();
+    restored = true;
+    output.restored(() -> disowned(latest, output.wallMillis()));
+  }
+
+  private void beginRepair() {
     phase = Phase.REPAIRING;
     repairing = true;
     gossipTicks = 0;
     repairTicks = 0;
-    output.rolledBack(testimony.peer(), () -> disowned(testimony.ofThisNode()));
   }
 
-  private synchronized void disowned(Lineage latest) {
+  private synchronized void disowned(Lineage latest, long restoredAtMillis) {
     hasRun = true;
-    store(latest.withRun(runId, /* repairs= */ true));
+    store(latest.with(new Lineage.Run(runId, 0, /* repairs= */ true, restoredAtMillis)));
   }
 
   /** All lineages known here, for a peer that has just connected. */
-  public synchronized Map<NodeId, Lineage> table() {
-    Map<NodeId, Lineage> table = new LinkedHashMap<>(witnessed);
-    table.put(self, own);
+  public synchronized LineageTable table() {
+    LineageTable table = witnessed.table();
+    table.lineages().put(self, own);
     return table;
   }
 
-  /**
-   * Takes lineages from a connected peer. A repair is passed on, since not all may reach its node.
-   */
-  public synchronized void receive(NodeId from, Map<NodeId, Lineage> table) {
-    Map<NodeId, Lineage> repairs = new LinkedHashMap<>();
-    table.forEach(
-        (node, lineage) -> {
-          Lineage known = witnessed(node);
-          if (node.equals(self) || !supersedes(lineage, known)) {
-            return;
-          }
-          // A process that is connected here is the original, whatever a copy has told others.
-          if (!node.equals(from) && lineage.disowns(known) && output.isConnected(node)) {
-            if (!from.equals(self)) {
-              disputed.put(node, lineage);
-              disputeTicks = DISPUTE_TICKS;
-            }
-          } else {
-            witnessed.remove(node);
-            witnessed.put(node, lineage);
-            witnessedMore = true;
-            if (node.equals(from) && disputeTicks <= DISPUTE_TICKS - IN_FLIGHT_TICKS) {
-              disputed.remove(node); // It makes progress, so it is still running.
-            }
-            if (lineage.disowns(known)) {
-              repairs.put(node, lineage);
-            }
-          }
-        });
-    while (witnessed.size() > WITNESSED_MAX) {
-      witnessed.pollFirstEntry();
-    }
-    if (!repairs.isEmpty()) {
-      output.broadcast(repairs);
-    }
+  /** The restore that any node has noticed within the last day. */
+  public synchronized Optional<Restore> recentRestore() {
+    return Restore.in(table().lineages(), output.wallMillis());
   }
 
-  /** A repair continues the latest lineage that its node could learn, and others may know more. */
-  private static boolean supersedes(Lineage lineage, Lineage known) {
-    Order order = lineage.relativeTo(known);
-    return order == Order.LATER || (order == Order.DIVERGED && lineage.disowns(known));
+  /** Takes lineages from a connected peer. */
+  public synchronized void receive(NodeId from, LineageTable table) {
+    passOn(witnessed.receive(from, table));
+  }
+
+  /** Not all may reach a node that has repaired itself. */
+  private void passOn(Map<NodeId, Lineage> repairs) {
+    if (!repairs.isEmpty()) {
+      output.broadcast(LineageTable.confirmed(repairs));
+    }
   }
 
   /**
@@ -281,11 +309,13 @@ public final class Lineages implements LineageGate {
    */
   public synchronized void tick(boolean hasWritten, boolean hasPeers) {
     changed |= hasWritten;
-    if (!disputed.isEmpty()) {
-      receive(self, disputed);
-      if (--disputeTicks == 0) {
-        disputed.clear();
-      }
+    passOn(witnessed.tick());
+    if (phase == Phase.JOINED && hasPeers && ++joinedTicks == SETTLE_TICKS) {
+      witnessed.settle();
+    }
+    rivalTicks = witnessed.hasRivals() ? rivalTicks + 1 : 0;
+    if (rivalTicks > RIVAL_TICKS && isOpen() && !storing && allowsRestores()) {
+      followRivals();
     }
     if (phase == Phase.UNJOINED && hasPeers && ++unwitnessedTicks == UNWITNESSED_TICKS_MAX) {
       join();
@@ -302,14 +332,25 @@ public final class Lineages implements LineageGate {
     storeIfDue();
   }
 
+  /**
+   * Nobody has confirmed what this disk remembers of them, and they may have acknowledged writes
+   * since. The gate is closed before they are accepted.
+   */
+  private void followRivals() {
+    if (!restored && witnessed.hasUnrepairedRival()) {
+      restore();
+    }
+    witnessed.acceptRivals();
+  }
+
   private void storeIfDue() {
-    if (phase != Phase.JOINED || storing || !isEnabled.getAsBoolean()) {
+    if (phase != Phase.JOINED || storing || featureLevel.getAsInt() < FeatureLevel.RESILIENT) {
       return;
     }
     if (!hasRun) {
       hasRun = true;
       store(own.withRun(runId, /* repairs= */ false));
-    } else if (changed || witnessedMore) {
+    } else if (changed || witnessed.hasChanged()) {
       // Storing what others did is no progress, or idle nodes would keep each other writing.
       store(changed ? own.advanced() : own);
     }
@@ -318,9 +359,9 @@ public final class Lineages implements LineageGate {
   private void store(Lineage next) {
     storing = true;
     changed = false;
-    witnessedMore = false;
     output.store(
-        new LineageRecord(next, new LinkedHashMap<>(witnessed), repairing), () -> stored(next));
+        new LineageRecord(next, witnessed.takeForStoring(), repairing, output.wallMillis()),
+        () -> stored(next));
   }
 
   /** Peers hear only of what a crash cannot undo. */
@@ -329,7 +370,7 @@ public final class Lineages implements LineageGate {
     phase = Phase.JOINED;
     if (!next.equals(own)) {
       own = next;
-      output.broadcast(Collections.singletonMap(self, own));
+      output.broadcast(LineageTable.confirmed(Collections.singletonMap(self, own)));
     }
   }
 }

@@ -9,15 +9,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** This node's side of every handshake. Safe in any thread. */
 final class LocalPeer {
-  /** What a process sent before it ended arrives within this time. */
-  private static final Duration DELIVERY = Duration.ofSeconds(2);
-
   private final PeerIdentity identity;
   private final SharedSecret secret;
   private final SecureRandom random;
@@ -30,7 +26,7 @@ final class LocalPeer {
   private volatile @Nullable ProbeHandler probeHandler;
   private volatile LineageGate gate = LineageGate.OPEN;
   private volatile Predicate<Greeting> duplicates = peer -> false;
-  private volatile LongSupplier uptimeNanos = () -> 0;
+  private volatile TwinEvidence twins = new TwinEvidence(() -> 0, node -> Duration.ZERO);
 
   /**
    * @param address where this node says it is reached
@@ -115,22 +111,26 @@ final class LocalPeer {
    * @param twinSilence of another connected process with the dialer's id; null if there is none
    */
   Greeting answer(Greeting dialer, @Nullable Duration twinSilence) {
-    Duration silence = isTwin(dialer) && gate.hasJoined() ? Duration.ZERO : twinSilence;
+    NodeId node = dialer.nodeId();
+    Duration silence = twinSilence == null ? null : twins.sinceKnownToRun(node, twinSilence);
+    if (isTwin(dialer) && gate.hasJoined()) {
+      silence = Duration.ZERO;
+    }
     boolean declines = silence != null || declines(dialer);
     return greet(
-        new Provenance(gate.own(), gate.witnessed(dialer.nodeId()), silence, declines),
+        new Provenance(
+            gate.own(), gate.witnessed(node), gate.isUnconfirmed(node), silence, declines),
         terms,
         null);
   }
 
   /**
-   * @param uptime the nanoseconds since this call
    * @param isDuplicate whether another process of a peer's node is connected
    */
-  void checkLineages(LineageGate lineages, LongSupplier uptime, Predicate<Greeting> isDuplicate) {
+  void checkLineages(LineageGate lineages, TwinEvidence evidence, Predicate<Greeting> isDuplicate) {
     duplicates = isDuplicate;
     gate = lineages;
-    uptimeNanos = uptime;
+    twins = evidence;
   }
 
   LineageGate gate() {
@@ -155,7 +155,7 @@ final class LocalPeer {
   }
 
   long uptimeNanos() {
-    return uptimeNanos.getAsLong();
+    return twins.uptimeNanos();
   }
 
   /**
@@ -165,14 +165,13 @@ final class LocalPeer {
    */
   void hear(Greeting acceptor, long ranNanos) {
     Provenance said = acceptor.provenance();
-    Duration silence = said.twinSilence();
-    LineageGate.Twin twin = LineageGate.Twin.NONE;
-    if (silence != null) {
-      boolean runs = isTwin(acceptor) || silence.plus(DELIVERY).toNanos() < ranNanos;
-      twin = runs ? LineageGate.Twin.RUNNING : LineageGate.Twin.UNCERTAIN;
-    }
+    LineageGate.Twin twin =
+        isTwin(acceptor) && said.twinSilence() != null
+            ? LineageGate.Twin.RUNNING
+            : twins.judge(acceptor.nodeId(), said.twinSilence(), ranNanos);
     gate.testified(
-        new LineageGate.Testimony(acceptor.nodeId(), said.lineageOrNone(), said.witnessed(), twin));
+        new LineageGate.Testimony(
+            acceptor.nodeId(), said.lineageOrNone(), said.witnessed(), said.unconfirmed(), twin));
   }
 
   /** Why a handshake ended without a connection, although both nodes have proved themselves. */
@@ -181,14 +180,29 @@ final class LocalPeer {
       return duplicate(peer.equals(acceptor) ? identity.nodeId() : peer.nodeId(), peer.address());
     }
     Lineage theirs = peer.provenance().lineageOrNone();
-    if (theirs.relativeTo(gate.witnessed(peer.nodeId())) == Lineage.Order.DIVERGED
-        || gate.own().relativeTo(peer.provenance().witnessed()) == Lineage.Order.DIVERGED) {
+    boolean theirsDiverged =
+        theirs.relativeTo(gate.witnessed(peer.nodeId())) == Lineage.Order.DIVERGED;
+    boolean ownDiverged =
+        gate.own().relativeTo(peer.provenance().witnessed()) == Lineage.Order.DIVERGED;
+    // After a restore, the side that knows the other only from its disk gives way.
+    if ((theirsDiverged && (ownDiverged || !gate.mayGiveWayTo(peer.nodeId())))
+        || (ownDiverged && !peer.provenance().unconfirmed())) {
       return new JoinRefused(
           JoinRefused.Reason.OTHER_HISTORY,
           "the histories of this node and of node "
               + peer.nodeId()
-              + " have diverged: one runs on a copied or restored data directory, and has served"
-              + " without the other. Give that node an empty directory, or see `starling fork --help`");
+              + " have diverged. If all disks were restored, stop all nodes and run `starling fork`"
+              + " on each; otherwise stop the node that runs on a copy. Keep both data"
+              + " directories: either can hold the newest data");
+    }
+    if (theirsDiverged && !peer.equals(acceptor)) {
+      return new JoinRefused(
+          JoinRefused.Reason.OTHER_HISTORY,
+          "node "
+              + peer.nodeId()
+              + " runs on an older snapshot than this data directory knows of it. After a restore"
+              + " of all disks, this node follows it as soon as it reaches it as a seed or at its"
+              + " former address");
     }
     return new JoinRefused(
         JoinRefused.Reason.NOT_YET, "a node is still checking its data directory with its peers");

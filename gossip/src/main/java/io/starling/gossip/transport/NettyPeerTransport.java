@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,13 +150,17 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
     local.founded(cluster);
   }
 
-  /** Has every handshake compare lineages. Call it before the first connection. */
-  public void checkLineages(LineageGate lineages) {
+  /**
+   * Has every handshake compare lineages. Call it before the first connection.
+   *
+   * @param sinceAnsweredPing the time since this node sent the last ping that a node answered
+   */
+  public void checkLineages(LineageGate lineages, Function<NodeId, Duration> sinceAnsweredPing) {
     Ticker ticker = loops.ticker();
     long sinceNanos = ticker.nanoTime();
     local.checkLineages(
         lineages,
-        () -> ticker.nanoTime() - sinceNanos,
+        new TwinEvidence(() -> ticker.nanoTime() - sinceNanos, sinceAnsweredPing),
         peer -> acceptor.knowsTwin(peer, ticker.nanoTime()));
   }
 

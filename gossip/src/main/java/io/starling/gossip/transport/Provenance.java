@@ -11,17 +11,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lineage the speaker's; null from a release that knows none
  * @param witnessed from an acceptor: the latest lineage that it knows of the dialer
- * @param twinSilence from an acceptor: the time since it heard another process with the dialer's id
+ * @param unconfirmed from an acceptor: whether it knows that only from disks
+ * @param twinSilence from an acceptor: the time since another process with the dialer's id was
+ *     known to run
  * @param declines whether the acceptor closes the connection after its proof
  */
 record Provenance(
     @Nullable Lineage lineage,
     Lineage witnessed,
+    boolean unconfirmed,
     @Nullable Duration twinSilence,
     boolean declines) {
 
   static Provenance ofDialer(Lineage own) {
-    return new Provenance(own, Lineage.NONE, null, false);
+    return new Provenance(own, Lineage.NONE, false, null, false);
   }
 
   static Provenance of(Hello hello) throws JoinRefused {
@@ -29,6 +32,7 @@ record Provenance(
       return new Provenance(
           hello.hasLineage() ? LineageCodec.fromProto(hello.getLineage()) : null,
           LineageCodec.fromProto(hello.getWitnessed()),
+          hello.getWitnessedUnconfirmed(),
           hello.hasTwinSilentMillis()
               ? Duration.ofMillis(Integer.toUnsignedLong(hello.getTwinSilentMillis()))
               : null,
@@ -45,7 +49,7 @@ record Provenance(
   void addTo(Hello.Builder hello) {
     hello.setLineage(LineageCodec.toProto(lineageOrNone())).setDeclines(declines);
     if (!witnessed.equals(Lineage.NONE)) {
-      hello.setWitnessed(LineageCodec.toProto(witnessed));
+      hello.setWitnessed(LineageCodec.toProto(witnessed)).setWitnessedUnconfirmed(unconfirmed);
     }
     if (twinSilence != null) {
       hello.setTwinSilentMillis((int) twinSilence.toMillis());

@@ -1,5 +1,6 @@
 package io.starling.gossip.lineage;
 
+import static io.starling.gossip.lineage.LineageTable.confirmed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,10 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.gossip.lineage.Lineage.Order;
 import io.starling.gossip.lineage.LineageGate.Testimony;
 import io.starling.gossip.lineage.LineageGate.Twin;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,11 +31,14 @@ final class LineagesTest implements Lineages.Output {
 
   private final List<Runnable> disk = new ArrayList<>();
   private final List<Map<NodeId, Lineage>> sent = new ArrayList<>();
-  private LineageRecord stored = new LineageRecord(SNAPSHOT, Map.of(PEER, LATER), false);
+  private LineageRecord stored = new LineageRecord(SNAPSHOT, Map.of(PEER, LATER), false, 0);
   private int rollbacks;
   private int repairs;
+  private int restores;
+  private int level = FeatureLevel.LATEST;
+  private long wallMillis = 1_000;
   private boolean connected;
-  private final Lineages node = new Lineages(SELF, stored, true, 9, () -> true, this);
+  private final Lineages node = new Lineages(SELF, stored, true, 9, () -> level, this);
 
   @Test
   void aCopyIsEarlierThanItsOriginalUntilItRunsByItself() {
@@ -109,8 +117,9 @@ final class LineagesTest implements Lineages.Output {
 
   @Test
   void aPeerOfAnotherHistoryIsNoWitness() {
-    node.testified(new Testimony(PEER, FORKED, LATER, Twin.RUNNING));
-    node.testified(new Testimony(PEER, FORKED, LATER, Twin.NONE));
+    node.testified(new Testimony(THIRD, SNAPSHOT, SNAPSHOT, false, Twin.NONE));
+    node.testified(new Testimony(PEER, FORKED, LATER, false, Twin.RUNNING));
+    node.testified(new Testimony(PEER, FORKED, LATER, false, Twin.NONE));
     node.endInquiry();
     assertEquals(0, rollbacks);
     assertTrue(node.admit(PEER, LATER));
@@ -136,7 +145,7 @@ final class LineagesTest implements Lineages.Output {
     disk.removeFirst().run();
     assertEquals(List.of(Map.of(SELF, SNAPSHOT.withRun(9, false))), sent);
 
-    node.receive(PEER, Map.of(PEER, LATER.advanced()));
+    node.receive(PEER, confirmed(Map.of(PEER, LATER.advanced())));
     node.tick(false, true);
     disk.removeFirst().run();
     node.tick(false, true);
@@ -147,15 +156,15 @@ final class LineagesTest implements Lineages.Output {
 
   @Test
   void aRepairThatAnotherMemberTellsOfReplacesWhatWasWitnessed() {
-    node.receive(THIRD, Map.of(PEER, FORKED));
+    node.receive(THIRD, confirmed(Map.of(PEER, FORKED)));
     assertEquals(LATER, node.witnessed(PEER));
     Lineage repaired = SNAPSHOT.withRun(5, true);
     connected = true;
-    node.receive(THIRD, Map.of(PEER, repaired));
+    node.receive(THIRD, confirmed(Map.of(PEER, repaired)));
     assertEquals(LATER, node.witnessed(PEER));
     connected = false;
-    node.receive(THIRD, Map.of(PEER, repaired));
-    node.receive(THIRD, Map.of(PEER, LATER));
+    node.receive(THIRD, confirmed(Map.of(PEER, repaired)));
+    node.receive(THIRD, confirmed(Map.of(PEER, LATER)));
     assertEquals(repaired, node.witnessed(PEER));
     assertEquals(List.of(Map.of(PEER, repaired)), sent);
   }
@@ -165,7 +174,7 @@ final class LineagesTest implements Lineages.Output {
   void aRepairOfAConnectedNodeCountsOnlyIfItsConnectionEndsSoon(int seconds, boolean counts) {
     Lineage repaired = LATER.withRun(5, true);
     connected = true;
-    node.receive(THIRD, Map.of(PEER, repaired));
+    node.receive(THIRD, confirmed(Map.of(PEER, repaired)));
     for (int second = 0; second < seconds; second++) {
       node.tick(false, true);
     }
@@ -178,11 +187,11 @@ final class LineagesTest implements Lineages.Output {
   @Test
   void aNodeThatMakesProgressEndsTheDisputeAboutIt() {
     connected = true;
-    node.receive(THIRD, Map.of(PEER, LATER.withRun(5, true)));
+    node.receive(THIRD, confirmed(Map.of(PEER, LATER.withRun(5, true))));
     for (int tick = 0; tick < 3; tick++) {
       node.tick(false, true);
     }
-    node.receive(PEER, Map.of(PEER, LATER.advanced()));
+    node.receive(PEER, confirmed(Map.of(PEER, LATER.advanced())));
     connected = false;
     node.tick(false, true);
     assertEquals(LATER.advanced(), node.witnessed(PEER));
@@ -192,26 +201,121 @@ final class LineagesTest implements Lineages.Output {
   void progressThatWasStillInFlightEndsNoDispute() {
     connected = true;
     Lineage repaired = LATER.withRun(5, true);
-    node.receive(THIRD, Map.of(PEER, repaired));
-    node.receive(PEER, Map.of(PEER, LATER.advanced()));
+    node.receive(THIRD, confirmed(Map.of(PEER, repaired)));
+    node.receive(PEER, confirmed(Map.of(PEER, LATER.advanced())));
     connected = false;
     node.tick(false, true);
     assertEquals(repaired, node.witnessed(PEER));
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, true, 1", "5, false, 0", "4, true, 0"})
+  void aRollbackIsARestoreIfNoWitnessHasStayedUp(
+      int featureLevel, boolean allRestarted, int count) {
+    level = featureLevel;
+    node.testified(new Testimony(PEER, LATER, LATER, true, Twin.NONE));
+    node.testified(new Testimony(THIRD, LATER, LATER, allRestarted, Twin.NONE));
+    node.endInquiry();
+    assertEquals(count, restores);
+    assertEquals(1 - count, rollbacks);
+  }
+
+  @Test
+  void aLateNodeDisownsItsCopiesBeforeItFollowsPeersThatWentOnFromOlderDisks() {
+    meetARival(SNAPSHOT.advanced(), Twin.NONE);
+    assertEquals(1, restores);
+    assertFalse(node.isOpen());
+    disk.removeFirst().run();
+    disk.removeFirst().run();
+    assertTrue(node.isOpen());
+    pass(3);
+    assertEquals(LATER, node.witnessed(PEER));
+    pass(1);
+    disk.removeFirst().run();
+    assertEquals(1, restores);
+    assertEquals(FORKED, stored.of(PEER));
+    assertEquals(Order.LATER, node.own().relativeTo(SNAPSHOT.advanced()));
+
+    assertEquals(Optional.of(new Restore(wallMillis, List.of(SELF))), node.recentRestore());
+    wallMillis += Duration.ofDays(1).toMillis();
+    assertEquals(Optional.empty(), node.recentRestore());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 1"})
+  void aRivalIsAStrayCopyIfAPeerHasHeardItsOriginalRunning(boolean heard, int count) {
+    node.endInquiry();
+    meetARival(SNAPSHOT, Twin.NONE);
+    node.receive(
+        THIRD, new LineageTable(Map.of(PEER, LATER), heard ? Set.of() : Set.of(PEER), false));
+    pass(10);
+    assertEquals(count, restores);
+    assertEquals(heard ? LATER : FORKED, node.witnessed(PEER));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"590, false, 1", "600, false, 0", "0, true, 0"})
+  void aClusterThatHasRunForLongWithoutANodeFollowsNoCopyOfIt(
+      int ticks, boolean peerHasSettled, int count) {
+    node.endInquiry();
+    assertTrue(node.admit(PEER, LATER));
+    disk.removeFirst().run();
+    node.receive(THIRD, new LineageTable(Map.of(PEER, LATER), Set.of(PEER), peerHasSettled));
+    for (int tick = 0; tick < ticks; tick++) {
+      node.tick(false, true);
+    }
+    meetARival(SNAPSHOT, Twin.NONE);
+    pass(10);
+    assertEquals(count, restores);
+  }
+
+  @Test
+  void noNodeFollowsAClusterThatHasItsOwnCopyOfIt() {
+    meetARival(Lineage.NONE.withRun(1, false).withRun(8, false), Twin.NONE);
+    meetARival(LATER, Twin.UNCERTAIN);
+    pass(10);
+    assertEquals(0, restores);
+    assertEquals(LATER, node.witnessed(PEER));
+  }
+
+  @Test
+  void belowLevelFiveARivalStaysApart() {
+    level = FeatureLevel.RESILIENT;
+    meetARival(SNAPSHOT, Twin.NONE);
+    node.receive(THIRD, confirmed(Map.of(PEER, FORKED)));
+    pass(10);
+    assertEquals(0, restores);
+    assertEquals(LATER, node.witnessed(PEER));
+  }
+
+  private void meetARival(Lineage ofThisNode, Twin twin) {
+    node.testified(new Testimony(PEER, FORKED, ofThisNode, true, twin));
+    node.endInquiry();
+  }
+
+  private void pass(int ticks) {
+    for (int tick = 0; tick < ticks; tick++) {
+      node.tick(false, false);
+    }
+  }
+
   @Test
   void recordsRoundTripAndGarbageIsRefused() {
-    LineageRecord record = new LineageRecord(LATER.withRun(7, true), Map.of(PEER, FORKED), true);
+    LineageRecord record = new LineageRecord(LATER.withRun(7, true), Map.of(PEER, FORKED), true, 5);
     assertEquals(record, LineageCodec.decodeRecord(LineageCodec.encode(record)));
-    assertEquals(
-        record.witnessed(), LineageCodec.decodeTable(LineageCodec.encode(record.witnessed())));
+    LineageTable table =
+        new LineageTable(
+            Map.of(PEER, FORKED, THIRD, LATER.with(new Lineage.Run(7, 0, true, 99))),
+            Set.of(PEER),
+            true);
+    assertEquals(table, LineageCodec.decodeTable(LineageCodec.encode(table)));
     assertThrows(
         IllegalArgumentException.class,
         () -> LineageCodec.decodeTable(new byte[] {10, 4, 26, 2, 8, 5}));
   }
 
   private void testify(Lineage ofThisNode, Twin twin) {
-    node.testified(new Testimony(PEER, LATER, ofThisNode, twin));
+    node.testified(new Testimony(PEER, LATER, ofThisNode, false, twin));
   }
 
   @Override
@@ -229,14 +333,25 @@ final class LineagesTest implements Lineages.Output {
   }
 
   @Override
-  public void broadcast(Map<NodeId, Lineage> table) {
-    sent.add(table);
+  public void broadcast(LineageTable table) {
+    sent.add(table.lineages());
   }
 
   @Override
   public void rolledBack(NodeId witness, Runnable then) {
     rollbacks++;
     disk.add(then);
+  }
+
+  @Override
+  public void restored(Runnable then) {
+    restores++;
+    disk.add(then);
+  }
+
+  @Override
+  public long wallMillis() {
+    return wallMillis;
   }
 
   @Override

@@ -82,6 +82,7 @@ class AutoscalerTest {
                 .map(id -> new MaintenanceReport(id, 0, 1, "down", false, ""))
                 .toList(),
             FeatureLevel.LATEST,
+            List.of(),
             List.of()),
         new ScaleReport(
             nodes.size(), wanted, wanted, "", "", "", 3, 1, 0L, 1, maintenance, null, List.of()),

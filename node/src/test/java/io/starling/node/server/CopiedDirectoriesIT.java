@@ -67,6 +67,31 @@ final class CopiedDirectoriesIT {
     }
   }
 
+  /** The first two snapshots agree, so their nodes cannot know that the third is later. */
+  @Test
+  void writesAfterARestoreSurviveTheNodeWithTheLatestSnapshot() throws Exception {
+    set(startThree(""), "in all snapshots");
+    List.copyOf(nodes).forEach(RealNode::close);
+    copy("1", "restored1");
+    copy("2", "restored2");
+    set(startThree(""), "in the last snapshot");
+    List.copyOf(nodes).forEach(RealNode::close);
+
+    RealNode first = started(RealNode.found(data.resolve("restored1"), Map.of()));
+    RealNode second = started(first.join(data.resolve("restored2"), Map.of()));
+    first.await(
+        status -> status.ready() && status.segments().stream().allMatch(it -> it.epoch() > 1_000));
+    assertEquals("in all snapshots", set(first, "after the restore"));
+    RealNode late = started(first.join(data.resolve("3"), Map.of()));
+    late.awaitReady(3);
+    String lateId = late.await(status -> status.totals().unverified() == 0).nodeId();
+    StatusReport seen = second.await(status -> !status.restores().isEmpty());
+    assertEquals(List.of(lateId), seen.restores().getFirst().nodes());
+    first.stop();
+    late.await(StatusReport::ready);
+    assertEquals("after the restore", set(late, "at the end"));
+  }
+
   @Test
   void forkedCopiesAreAClusterOfTheirOwn() throws Exception {
     RealNode production = startThree("");

@@ -14,8 +14,11 @@ public final class FeatureLevel {
   /** Adds what release 9f3c1a22 would misread: SCAN cursors that plan a second pass. */
   public static final int RESILIENT = 4;
 
+  /** Adds what release 0.4.0 would refuse: epochs that skip numbers after a restart. */
+  public static final int RESTORABLE = 5;
+
   /** The highest level that this build supports, at which it founds clusters. */
-  public static final int LATEST = RESILIENT;
+  public static final int LATEST = RESTORABLE;
 
   private FeatureLevel() {}
 

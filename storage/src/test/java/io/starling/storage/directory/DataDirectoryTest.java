@@ -85,9 +85,9 @@ final class DataDirectoryTest {
     useOnce(true);
     Path identity = parent.resolve("data/identity");
     String written = Files.readString(identity);
-    Files.writeString(identity, written.replace("format 2", "format 6"));
+    Files.writeString(identity, written.replace("format 2", "format 7"));
     var refusal = assertThrows(UnknownFormatException.class, () -> open(OTHER).close());
-    assertTrue(refusal.getMessage().contains("format 6"));
+    assertTrue(refusal.getMessage().contains("format 7"));
     Files.writeString(identity, "something else");
     assertThrows(UnknownFormatException.class, () -> open(OTHER).close());
   }

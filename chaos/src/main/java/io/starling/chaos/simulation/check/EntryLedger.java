@@ -165,6 +165,14 @@ public final class EntryLedger {
             });
   }
 
+  /** All disks return to snapshots, of which a majority has the writes up to a version. */
+  public void restored(int segment, Version kept) {
+    bySegment
+        .getOrDefault(segment, new TreeMap<>())
+        .values()
+        .forEach(known -> known.committed.tailSet(kept, false).clear());
+  }
+
   /** A primary opens its epoch with this copy. It may be late: a later epoch may be open too. */
   public void opened(int segment, long epoch, SegmentCopy copy) {
     bySegment

@@ -170,7 +170,7 @@ public final class Cluster implements Post {
       case PeerMessage.Membership membership -> {}
       case PeerMessage.Probe probe -> {}
       case PeerMessage.Ping ping -> {}
-      case PeerMessage.LineageTable table -> {}
+      case PeerMessage.Lineages table -> {}
     }
   }
 

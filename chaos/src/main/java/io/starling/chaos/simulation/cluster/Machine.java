@@ -279,7 +279,9 @@ public final class Machine implements SimulatedDisk.Observer {
   }
 
   private void storeAsSuspect(SegmentRecord record) {
-    disk.storeAtRest(new SegmentRecord(record.chain(), record.marks().asSuspect()));
+    CopyMarks marks =
+        torn.contains(record.segment()) ? record.marks().asTorn() : record.marks().asSuspect();
+    disk.storeAtRest(new SegmentRecord(record.chain(), marks));
   }
 
   /** The process dies, as by kill -9; or stops as planned, if it has announced that. */

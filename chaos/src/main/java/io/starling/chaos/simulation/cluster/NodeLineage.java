@@ -6,10 +6,9 @@ import io.starling.gossip.lineage.Lineage;
 import io.starling.gossip.lineage.LineageGate.Testimony;
 import io.starling.gossip.lineage.LineageGate.Twin;
 import io.starling.gossip.lineage.LineageRecord;
+import io.starling.gossip.lineage.LineageTable;
 import io.starling.gossip.lineage.Lineages;
-import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,7 @@ final class NodeLineage implements Lineages.Output {
             machine.disk().lineage(),
             /* inquires= */ true,
             runId,
-            () -> context.level().current() >= FeatureLevel.RESILIENT,
+            context.level()::current,
             this);
   }
 
@@ -50,6 +49,7 @@ final class NodeLineage implements Lineages.Output {
 
   void start() {
     process.shard().setRepairing(lineages.isRepairing());
+    process.shard().setDiskAge(machine.disk().lineage().ageAt(wallMillis()));
     inquire();
   }
 
@@ -110,7 +110,12 @@ final class NodeLineage implements Lineages.Output {
   private void hear(NodeLineage acceptor) {
     Lineages theirs = acceptor.lineages;
     lineages.testified(
-        new Testimony(acceptor.node, theirs.own(), theirs.witnessed(node), Twin.NONE));
+        new Testimony(
+            acceptor.node,
+            theirs.own(),
+            theirs.witnessed(node),
+            theirs.isUnconfirmed(node),
+            Twin.NONE));
   }
 
   private boolean admit(NodeLineage peer) {
@@ -119,7 +124,7 @@ final class NodeLineage implements Lineages.Output {
 
   private void connectTo(NodeLineage peer) {
     connections[peer.machine.index()] = peer;
-    var table = lineages.table();
+    LineageTable table = lineages.table();
     peer.process.inLoop(() -> peer.lineages.receive(node, table));
   }
 
@@ -132,7 +137,7 @@ final class NodeLineage implements Lineages.Output {
     changeCount = count;
   }
 
-  void receive(NodeId from, Map<NodeId, Lineage> table) {
+  void receive(NodeId from, LineageTable table) {
     lineages.receive(from, table);
   }
 
@@ -147,22 +152,36 @@ final class NodeLineage implements Lineages.Output {
   }
 
   @Override
-  public void broadcast(Map<NodeId, Lineage> table) {
+  public void broadcast(LineageTable table) {
     for (NodeId peer : context.post().addresses()) {
       if (!peer.equals(machine.id())) {
-        process.send(peer, new PeerMessage.LineageTable(table));
+        process.send(peer, new PeerMessage.Lineages(table));
       }
     }
   }
 
   @Override
   public void rolledBack(NodeId witness, Runnable then) {
+    disown(/* restored= */ false, then);
+  }
+
+  @Override
+  public void restored(Runnable then) {
+    disown(/* restored= */ true, then);
+  }
+
+  @Override
+  public long wallMillis() {
+    return process.now().wallMillis();
+  }
+
+  private void disown(boolean restored, Runnable then) {
     if (!machine.wasRolledBack()) {
       throw new InvariantViolatedException(
           Invariant.I45, InvariantViolatedException.NO_SEGMENT, machine + " disowns a sound disk");
     }
     if (context.sabotage().disownsRollback()) {
-      process.shard().rollBack(process.now(), then);
+      process.shard().rollBack(process.now(), restored, then);
     } else {
       then.run();
     }

@@ -258,7 +258,7 @@ public final class NodeProcess {
       case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
       case PeerMessage.Probe probe -> peers.heardOf(probe.heard(), now.monotonicNanos());
       case PeerMessage.Ping ping -> receivePing(from, ping.message());
-      case PeerMessage.LineageTable table -> lineage.receive(from, table.table());
+      case PeerMessage.Lineages table -> lineage.receive(from, table.table());
       case PeerMessage.Assignment assignment -> exchange.onMessage(from, assignment.message());
     }
   }

@@ -3,7 +3,7 @@ package io.starling.chaos.simulation.cluster;
 import io.starling.antientropy.sync.SyncMessage.SyncAbort;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.assignment.AssignmentMessage;
-import io.starling.gossip.lineage.Lineage;
+import io.starling.gossip.lineage.LineageTable;
 import io.starling.gossip.status.StatusMessage;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.control.migration.MigrationMessage;
@@ -18,7 +18,6 @@ import io.starling.node.replication.protocol.ReplicaMessage.Sync;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.storage.id.NodeId;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** What goes from one node to another. */
@@ -44,7 +43,7 @@ public sealed interface PeerMessage {
       case PubSub pubSub -> {}
       case Probe probe -> {}
       case Ping ping -> {}
-      case LineageTable table -> {}
+      case Lineages table -> {}
     }
   }
 
@@ -92,5 +91,5 @@ public sealed interface PeerMessage {
 
   record Ping(PingMessage message) implements PeerMessage {}
 
-  record LineageTable(Map<NodeId, Lineage> table) implements PeerMessage {}
+  record Lineages(LineageTable table) implements PeerMessage {}
 }

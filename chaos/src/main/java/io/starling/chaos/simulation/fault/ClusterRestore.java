@@ -1,9 +1,12 @@
 package io.starling.chaos.simulation.fault;
 
+import static io.starling.chaos.simulation.check.InvariantViolatedException.NO_SEGMENT;
+
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Health;
+import io.starling.chaos.simulation.cluster.Health.Complaint;
 import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.chaos.simulation.world.DiskImage;
 import io.starling.forecast.shed.Placement;
@@ -15,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All disks of a healthy cluster are copied at different moments while a client writes. All return
@@ -24,6 +29,7 @@ import java.util.SplittableRandom;
 public final class ClusterRestore {
   private static final long SECOND = 1_000_000_000;
   private static final long LOOK_NANOS = 50_000_000;
+  private static final Duration DOWNTIME = Duration.ofSeconds(30);
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
 
   private final Cluster cluster;
@@ -48,21 +54,32 @@ public final class ClusterRestore {
     // With both, each side could have a majority of other members, which nobody can prevent.
     boolean startsApart = random.nextInt(4) == 0;
     boolean moves = !startsApart && random.nextBoolean();
+    cluster.witness().moves().calm(Long.MAX_VALUE);
     probes.start();
     pass(2 * SECOND);
     restore(takeSnapshots(moves));
     startInAnyOrder(startsApart);
     pass(random.nextLong(5 * SECOND));
     probes.stop();
-    awaitWhole();
-    probes.check();
+    await(new Health(cluster)::whyNotWhole);
+    await(() -> probes.check() ? null : new Complaint(NO_SEGMENT, () -> "reads get no reply"));
   }
 
   private List<DiskImage> takeSnapshots(boolean moves) {
     Collections.shuffle(machines, random);
     int movesBefore = moves ? random.nextInt(machines.size()) : -1;
+    // A node needs its clock to tell a restore from that restart.
+    boolean restarts =
+        random.nextInt(4) == 0 && machines.stream().noneMatch(each -> each.time().isWrong());
+    int restartsBefore = restarts ? random.nextInt(machines.size()) : -1;
     List<DiskImage> images = new ArrayList<>();
     for (Machine machine : machines) {
+      if (images.size() == restartsBefore) {
+        note("all machines restart");
+        machines.forEach(Machine::crash);
+        machines.forEach(Machine::start);
+        pass(random.nextLong(8 * SECOND));
+      }
       if (images.size() == movesBefore) {
         cluster.witness().configurations().latest().forEach(this::move);
       }
@@ -97,6 +114,7 @@ public final class ClusterRestore {
       }
     }
     probes.restored();
+    pass(DOWNTIME.toNanos());
   }
 
   private void startInAnyOrder(boolean apart) {
@@ -130,10 +148,9 @@ public final class ClusterRestore {
     return 1 + random.nextLong(random.nextBoolean() ? nanosMax : SECOND / 5);
   }
 
-  private void awaitWhole() {
-    Health health = new Health(cluster);
+  private void await(Supplier<@Nullable Complaint> complaint) {
     long deadline = cluster.queue().nowNanos() + RECOVERY_MAX.toNanos();
-    for (var why = health.whyNotWhole(); why != null; why = health.whyNotWhole()) {
+    for (Complaint why = complaint.get(); why != null; why = complaint.get()) {
       if (cluster.queue().nowNanos() > deadline) {
         throw new InvariantViolatedException(
             Invariant.I6, why.segment(), "after a restore, " + why.what().get());
@@ -150,9 +167,6 @@ public final class ClusterRestore {
   }
 
   private void note(String what) {
-    cluster
-        .witness()
-        .trace()
-        .incident(cluster.queue().nowNanos(), InvariantViolatedException.NO_SEGMENT, () -> what);
+    cluster.witness().trace().incident(cluster.queue().nowNanos(), NO_SEGMENT, () -> what);
   }
 }

@@ -13,8 +13,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.Replica;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
-import io.starling.storage.entry.Entry;
-import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes to every segment through a {@link ClusterRestore}, and checks that each keeps what a
- * majority of its members' snapshots has and what was acknowledged afterwards (I3).
+ * majority of its members' snapshots has (I11), and what was acknowledged afterwards (I3).
  */
 final class RestoreProbes {
   private static final long INTERVAL_NANOS = 200_000_000;
@@ -37,31 +36,30 @@ final class RestoreProbes {
   private final SplittableRandom random;
   private final List<Probe> probes = new ArrayList<>();
   private long round;
+  private boolean restored;
   private boolean stopped;
 
   private static final class Probe {
     final int segment;
     final String tag;
-    final TreeMap<NodeId, Long> inSnapshots = new TreeMap<>();
 
-    /** Incremented before the restore, or after it. */
-    String counter;
+    /** The latest write in the snapshot of each member. */
+    final TreeMap<NodeId, Version> inSnapshots = new TreeMap<>();
 
-    long inMajority;
+    /** Then only deletes follow, of which a purge leaves no trace. */
+    final long lastSetRound;
+
     long acknowledged;
+    boolean checked;
 
-    Probe(int segment, String tag) {
+    Probe(int segment, String tag, long lastSetRound) {
+      this.lastSetRound = lastSetRound;
       this.segment = segment;
       this.tag = tag;
-      this.counter = before();
     }
 
-    String before() {
-      return tag + "before";
-    }
-
-    String after() {
-      return tag + "after";
+    String counter() {
+      return tag + "counter";
     }
   }
 
@@ -71,7 +69,9 @@ final class RestoreProbes {
     for (int number = 0; probes.size() < cluster.character().layout().segmentCount(); number++) {
       String tag = "{restore" + number + "}";
       if (cluster.character().layout().segmentOfKey(tag.getBytes(US_ASCII)) == probes.size()) {
-        probes.add(new Probe(probes.size(), tag));
+        probes.add(
+            new Probe(
+                probes.size(), tag, random.nextBoolean() ? Long.MAX_VALUE : random.nextLong(50)));
       }
     }
   }
@@ -91,15 +91,14 @@ final class RestoreProbes {
   }
 
   private void write(Probe probe, NodeProcess via) {
-    String counter = probe.counter;
-    via.ask(
-        request(probe, "INCR", counter),
-        reply -> {
-          if (counter.equals(probe.after()) && !(reply instanceof Reply.Failure)) {
-            probe.acknowledged++;
-          }
-        });
-    via.ask(request(probe, "SET", probe.tag + round, "v"), reply -> {});
+    if (restored) {
+      via.ask(
+          request(probe, "INCR", probe.counter()),
+          reply -> probe.acknowledged += reply instanceof Reply.Failure ? 0 : 1);
+    }
+    if (round < probe.lastSetRound) {
+      via.ask(request(probe, "SET", probe.tag + round, "v"), reply -> {});
+    }
     via.ask(request(probe, "DEL", probe.tag + (round - LIFETIME_ROUNDS)), reply -> {});
   }
 
@@ -111,26 +110,26 @@ final class RestoreProbes {
   void snapshotTaken(Machine machine) {
     for (Probe probe : probes) {
       Replica replica = cluster.replica(machine.id(), probe.segment);
-      if (replica != null && replica.isMember()) {
-        probe.inSnapshots.put(machine.id(), valueAt(machine.id(), probe, probe.before()));
+      SegmentCopy copy = replica == null || !replica.isMember() ? null : replica.copy();
+      if (copy != null && replica != null && replica.marks().isComplete()) {
+        probe.inSnapshots.put(machine.id(), copy.highestVersion());
       }
     }
   }
 
-  /** A member that a move replaced may be counted in either configuration, so both must agree. */
+  /** If a member was replaced meanwhile, a write must be on a majority with either of them. */
   void restored() {
+    restored = true;
     for (Probe probe : probes) {
-      int majority = latest(probe).majority();
-      int replaced =
-          (int)
-              probe.inSnapshots.keySet().stream().filter(n -> !latest(probe).hasMember(n)).count();
-      probe.inMajority =
+      Configuration latest = latest(probe);
+      long replaced = probe.inSnapshots.keySet().stream().filter(n -> !latest.hasMember(n)).count();
+      Version kept =
           probe.inSnapshots.values().stream()
               .sorted(Comparator.reverseOrder())
-              .skip(majority - 1L + replaced)
+              .skip(latest.majority() - 1L + replaced)
               .findFirst()
-              .orElse(0L);
-      probe.counter = probe.after();
+              .orElse(Version.ZERO);
+      cluster.witness().entries().restored(probe.segment, kept);
     }
   }
 
@@ -138,32 +137,37 @@ final class RestoreProbes {
     stopped = true;
   }
 
-  /** Call it when the cluster is whole. */
-  void check() {
+  /** Reads the counters that are not checked yet; true if none is left. */
+  boolean check() {
     for (Probe probe : probes) {
-      require(probe, probe.before(), probe.inMajority, "a majority of the snapshots had");
-      require(probe, probe.after(), probe.acknowledged, "acknowledged after the restore were");
+      NodeProcess primary =
+          cluster.machines().get(cluster.indexOf(latest(probe).primary())).process();
+      long acknowledged = probe.acknowledged;
+      if (!probe.checked && primary != null) {
+        primary.ask(
+            request(probe, "GET", probe.counter()), reply -> check(probe, acknowledged, reply));
+      }
     }
+    return probes.stream().allMatch(probe -> probe.checked);
   }
 
-  private void require(Probe probe, String counter, long least, String reason) {
-    long held = valueAt(latest(probe).primary(), probe, counter);
-    if (held < least) {
+  private static void check(Probe probe, long acknowledged, Reply reply) {
+    if (reply instanceof Reply.Failure) {
+      return;
+    }
+    long held =
+        reply instanceof Reply.Bulk bulk ? Long.parseLong(new String(bulk.bytes(), US_ASCII)) : 0;
+    if (held < acknowledged) {
       throw new InvariantViolatedException(
           Invariant.I3,
           probe.segment,
-          "%s is %d, but %s %d".formatted(counter, held, reason, least));
+          "%d increments were acknowledged after the restore, and the counter holds %d"
+              .formatted(acknowledged, held));
     }
+    probe.checked = true;
   }
 
   private Configuration latest(Probe probe) {
     return cluster.witness().configurations().latest().get(probe.segment);
-  }
-
-  private long valueAt(NodeId node, Probe probe, String counter) {
-    Replica replica = cluster.replica(node, probe.segment);
-    SegmentCopy copy = replica == null ? null : replica.copy();
-    Entry entry = copy == null ? null : copy.get(Key.of(counter));
-    return entry == null ? 0 : Long.parseLong(new String(entry.value(), US_ASCII));
   }
 }

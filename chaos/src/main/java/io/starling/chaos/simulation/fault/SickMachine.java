@@ -3,7 +3,6 @@ package io.starling.chaos.simulation.fault;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.chaos.simulation.world.LinkQuality;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /**

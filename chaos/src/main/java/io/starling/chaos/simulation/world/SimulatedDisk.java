@@ -430,6 +430,7 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** Opens the copy of a segment, or an empty one. */
   public SegmentCopy openCopy(int segment, Version floor) {
     StorePages pages = pagesBySegment.get(segment);
+    Version purged = pages == null ? Version.ZERO : floors().purgedThrough(segment);
     if (pages == null) {
       needRoom();
       pages = new StorePages();
@@ -437,7 +438,9 @@ public final class SimulatedDisk implements WriteAheadLog {
       pagesBySegment.put(segment, pages);
     }
     SegmentStore store = stores.open(segment, pages);
-    return SegmentCopy.open(segment, store, floors(), floors().floorOf(segment, floor));
+    SegmentCopy copy = SegmentCopy.open(segment, store, floors(), floors().floorOf(segment, floor));
+    copy.resumeFrom(purged);
+    return copy;
   }
 
   /**

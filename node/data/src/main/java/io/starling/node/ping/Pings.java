@@ -39,6 +39,7 @@ public final class Pings {
   private static final class Peer {
     final RecentValues roundTrips = new RecentValues(SAMPLES);
     long answeredAtNanos;
+    @Nullable Long answeredPingSentNanos;
     long pingedUsAtNanos;
     @Nullable Ping latest;
 
@@ -125,6 +126,7 @@ public final class Pings {
         time.observed(from, pong, nanos, now);
         if (peer != null) {
           peer.answeredAtNanos = now.monotonicNanos();
+          peer.answeredPingSentNanos = pong.sentNanos();
           peer.roundTrips.add(TimeUnit.NANOSECONDS.toMillis(nanos));
         }
       }
@@ -135,6 +137,13 @@ public final class Pings {
   public synchronized boolean hasAnswered(NodeId member, Duration within, long nowNanos) {
     Peer peer = peers.get(member);
     return peer == null || nowNanos - peer.answeredAtNanos <= within.toNanos();
+  }
+
+  /** The time since the last ping was sent that a member answered: it has run since then. */
+  public synchronized Duration sinceAnsweredPing(NodeId member, long nowNanos) {
+    Peer peer = peers.get(member);
+    Long sentNanos = peer == null ? null : peer.answeredPingSentNanos;
+    return Duration.ofNanos(sentNanos == null ? Long.MAX_VALUE : nowNanos - sentNanos);
   }
 
   public synchronized PeerExperience experience(Now now) {

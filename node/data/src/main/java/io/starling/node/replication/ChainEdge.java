@@ -28,6 +28,9 @@ final class ChainEdge implements ChainOutput {
   public void persist(ChainState state, Runnable then) {
     replica.succession().storing(state);
     record.markIfForced(state.known(), context.self());
+    if (replica.copy() == null) {
+      record.markIfJoining(state.known(), context.self());
+    }
     record.write(
         state,
         () -> {
@@ -57,6 +60,11 @@ final class ChainEdge implements ChainOutput {
   @Override
   public void promiseWithheld(NodeId proposer) {
     replica.leader().ifPresent(Leader::contested);
+  }
+
+  @Override
+  public Configuration failover(Configuration known, NodeId primary) {
+    return replica.state().failover().propose(known, primary);
   }
 
   @Override

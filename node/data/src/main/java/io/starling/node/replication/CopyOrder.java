@@ -25,7 +25,9 @@ final class CopyOrder {
     this.replica = replica;
   }
 
-  /** The position of a complete copy. Purged tombstones can make it too low, which is safe. */
+  /**
+   * The position of a complete copy. A purge that was not noted can make it too low, which is safe.
+   */
   static Version positionOf(long base, Version highest) {
     return highest.epoch() >= base ? highest : new Version(base, 0);
   }

@@ -100,6 +100,17 @@ final class DurableRecord {
     }
   }
 
+  /**
+   * For a node without a copy. It becomes a member only if its disk is older than the move, whose
+   * data it must not be taken to have.
+   */
+  void markIfJoining(Configuration next, NodeId self) {
+    if (next.hasMember(self) && !chain.known().hasMember(self) && !writtenMarks.lost()) {
+      writtenMarks = writtenMarks.asLost();
+      marks = writtenMarks;
+    }
+  }
+
   void write(ChainState state, Runnable then) {
     chain = state;
     output.persistAgreement(

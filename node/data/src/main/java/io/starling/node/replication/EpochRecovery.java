@@ -238,10 +238,15 @@ final class EpochRecovery implements Role {
     if (!replica.order().isEnforced()) {
       return MergePlan.unordered(context.self(), counted);
     }
+    long lastOpened = counted.stream().mapToLong(Source::base).max().orElse(0);
+    boolean mayBeSnapshots = configuration.wasRestartedSince(lastOpened);
     return suspectsCount
         ? MergePlan.ofSuspects(
-            context.self(), counted, counted.size() == configuration.members().size())
-        : MergePlan.ofMajority(context.self(), counted);
+            context.self(),
+            counted,
+            counted.size() == configuration.members().size(),
+            mayBeSnapshots)
+        : MergePlan.ofMajority(context.self(), counted, mayBeSnapshots);
   }
 
   private static Source held(NodeId member, CopySummary summary, long restored) {

@@ -430,7 +430,7 @@ final class Follower implements Role {
         .happened(
             new ReplicaEvent.TakingOver(
                 configuration.segment(), configuration.epoch(), configuration.primary()));
-    replica.chain().propose(configuration.withPrimary(context.self()), now);
+    replica.chain().propose(replica.failover().propose(configuration, context.self()), now);
   }
 
   @Override

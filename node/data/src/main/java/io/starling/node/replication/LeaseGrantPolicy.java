@@ -32,6 +32,9 @@ final class LeaseGrantPolicy {
     if (epoch != known.epoch() || !isEntitled || !replica.isMember()) {
       return false;
     }
+    if (asker.equals(known.primary())) {
+      replica.failover().sawPrimary();
+    }
     if (!replica.isEpochDurable() || replica.marks().suspect()) {
       role.refusedLease();
       return false;

@@ -60,14 +60,16 @@ record MergePlan(
 
   /**
    * Each committed write is in one of a majority of non-suspect copies, whatever gaps they have.
+   *
+   * @param mayBeSnapshots whether no epoch was opened since the members restarted
    */
-  static MergePlan ofMajority(NodeId self, List<Source> majority) {
+  static MergePlan ofMajority(NodeId self, List<Source> majority, boolean mayBeSnapshots) {
     List<Source> copies = ranked(self, majority);
     Source first = copies.getFirst();
     if (!first.isComplete()) {
       return of(self, copies, Completeness.PARTIAL, true);
     }
-    return around(first, self, copies);
+    return around(self, copies, mayBeSnapshots);
   }
 
   /**
@@ -77,7 +79,8 @@ record MergePlan(
    *
    * @param allAnswered whether these are the copies of all members
    */
-  static MergePlan ofSuspects(NodeId self, List<Source> all, boolean allAnswered) {
+  static MergePlan ofSuspects(
+      NodeId self, List<Source> all, boolean allAnswered, boolean mayBeSnapshots) {
     List<Source> copies = ranked(self, all);
     List<Source> fromComplete = copies.stream().dropWhile(each -> !each.isComplete()).toList();
     boolean accountedFor =
@@ -85,7 +88,7 @@ record MergePlan(
             && copies.stream()
                 .noneMatch(each -> each.summary().completeness() == Completeness.PARTIAL);
     return copies.getFirst().isComplete() || (accountedFor && !fromComplete.isEmpty())
-        ? around(fromComplete.getFirst(), self, fromComplete)
+        ? around(self, fromComplete, mayBeSnapshots)
         : of(self, copies, Completeness.PARTIAL, false);
   }
 
@@ -101,10 +104,15 @@ record MergePlan(
         .toList();
   }
 
-  private static MergePlan around(Source complete, NodeId self, List<Source> copies) {
+  /**
+   * The first copy is complete, and the others are behind it. If they are older snapshots, they may
+   * hold keys whose tombstones it has purged, so they are merged only if it may lack entries.
+   */
+  private static MergePlan around(NodeId self, List<Source> copies, boolean mayBeSnapshots) {
+    Source complete = copies.getFirst();
     return of(
         self,
-        copies,
+        mayBeSnapshots && !complete.summary().isTorn() ? List.of(complete) : copies,
         complete.member().equals(self) ? Completeness.COMPLETE : Completeness.CATCHING_UP,
         true);
   }

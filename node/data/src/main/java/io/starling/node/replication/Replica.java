@@ -5,8 +5,6 @@ import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.agreement.ConfigurationChain;
 import io.starling.node.command.Shortcut;
-import io.starling.node.command.reply.Reply;
-import io.starling.node.keyspace.CommandView;
 import io.starling.node.lease.HeldLease;
 import io.starling.node.load.DemandMeter;
 import io.starling.node.replication.protocol.CopyMarks;
@@ -182,10 +180,14 @@ public final class Replica implements SegmentLocks.RequestServer {
     chain.learn(decided);
   }
 
-  /** The disk went back in time: disowns the copy and the votes, and says when that is on disk. */
-  public void rollBack(Runnable then) {
+  /**
+   * The disk went back in time: disowns the copy and the votes, and says when that is on disk.
+   *
+   * @param restored whether all disks did, so that this copy may be the latest
+   */
+  public void rollBack(boolean restored, Runnable then) {
     role.end("the data directory was rolled back");
-    state.disown(then);
+    state.disown(restored, then);
     role = new Follower(state, context, /* departs= */ false);
   }
 
@@ -212,7 +214,9 @@ public final class Replica implements SegmentLocks.RequestServer {
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply) {
     schedule.used(segment);
     heat.used(context.nanos());
-    if (request.levels().read() == ReadLevel.ONE && readOwnCopy(request, reply)) {
+    if (request.levels().read() == ReadLevel.ONE
+        && !isServing()
+        && OwnCopyReads.answer(state, context, request, reply)) {
       return new Evaluation.Taken();
     }
     if (role instanceof Leader leader) {
@@ -237,25 +241,6 @@ public final class Replica implements SegmentLocks.RequestServer {
       heat.used(context.nanos());
     }
     return outcome;
-  }
-
-  /** Answers a read at level {@code one} on a member that does not serve; false if it cannot. */
-  private boolean readOwnCopy(SegmentRequest request, ReplyReceiver receiver) {
-    if (isServing() || request.mayWrite() || local.get() == null || !chain.isMember()) {
-      return false;
-    }
-    if (record.marks().lost() || state.order().isIncomplete()) {
-      return false;
-    }
-    CommandView view = state.view(List.of(), context.now().wallMillis(), () -> false);
-    Reply reply = damage.tryRead(state::evaluateAside, request, view);
-    if (reply == null) {
-      return false;
-    }
-    state.demand().served(request.arguments(), reply, false);
-    context.keyspace().countLookups(view);
-    receiver.receive(reply);
-    return true;
   }
 
   @Override

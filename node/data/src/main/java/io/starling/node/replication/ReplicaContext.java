@@ -20,6 +20,7 @@ import io.starling.node.replication.throttle.MoveBudget;
 import io.starling.node.replication.throttle.SyncPermits;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -72,6 +73,7 @@ public final class ReplicaContext {
   private List<Integer> leaseRequests = new ArrayList<>();
   private long nextId;
   private boolean repairing;
+  private Duration diskAge = Duration.ZERO;
   private AilingNodes ailing = AilingNodes.NONE;
   private int targetLevel = FeatureLevel.STRINGS;
   private List<Runnable> atEndOfTurn = new ArrayList<>();
@@ -232,6 +234,15 @@ public final class ReplicaContext {
 
   boolean isRepairing() {
     return repairing;
+  }
+
+  /** Sets for how long the data directory had not been written when this process started. */
+  public void setDiskAge(Duration age) {
+    diskAge = age;
+  }
+
+  Duration diskAge() {
+    return diskAge;
   }
 
   public void setAiling(AilingNodes nodes) {

@@ -36,6 +36,7 @@ final class ReplicaState {
   private final CopyDamage damage;
   private final Heat heat;
   private final DemandMeter demand;
+  private final FailoverEpochs failover;
   private long readLeasesEndNanos;
 
   /**
@@ -53,6 +54,7 @@ final class ReplicaState {
     this.local = new LocalCopy(this, context, copyChanged);
     this.order = new CopyOrder(this);
     this.damage = new CopyDamage(this, context);
+    this.failover = new FailoverEpochs(context::diskAge);
     this.heat = new Heat(context.nanos());
     this.demand = new DemandMeter(segment, context.hotKeys());
     this.readLeasesEndNanos = context.granted().forgottenReadLeasesEndNanos();
@@ -117,6 +119,10 @@ final class ReplicaState {
 
   LocalCopy local() {
     return local;
+  }
+
+  FailoverEpochs failover() {
+    return failover;
   }
 
   CopyOrder order() {
@@ -192,11 +198,15 @@ final class ReplicaState {
   }
 
   /** See {@link Replica#rollBack}. */
-  void disown(Runnable then) {
+  void disown(boolean restored, Runnable then) {
     wake();
     local.setEqualLearner(false);
-    order.forgetPosition();
-    record.markRolledBack();
+    if (restored && copy() != null) {
+      record.markSuspect(() -> {});
+    } else {
+      order.forgetPosition();
+      record.markRolledBack();
+    }
     chain.forget(then);
   }
 

@@ -60,8 +60,10 @@ final class Succession {
     this.context = context;
     Accepted accepted = onDisk.chain().accepted();
     long next = onDisk.chain().nextEpoch();
-    boolean isOwn = accepted != null && accepted.value().primary().equals(context.self());
-    this.mayHaveLed = isOwn || onDisk.marks().isStagedFor(next) ? next : NONE;
+    this.mayHaveLed = onDisk.marks().isStagedFor(next) ? next : NONE;
+    if (accepted != null && accepted.value().primary().equals(context.self())) {
+      mayHaveLed = accepted.value().epoch();
+    }
     this.wasForgetful = onDisk.chain().forgetful();
   }
 
@@ -69,7 +71,7 @@ final class Succession {
   void storing(ChainState next) {
     Accepted accepted = next.accepted();
     if (wasForgetful && accepted != null && accepted.value().primary().equals(context.self())) {
-      mayHaveLed = next.nextEpoch();
+      mayHaveLed = accepted.value().epoch();
     }
     wasForgetful = next.forgetful();
   }
@@ -88,6 +90,10 @@ final class Succession {
   Role begin(Configuration previous, boolean wasEqual) {
     UndoneFlush.rollBack(state);
     Configuration known = replica.configuration();
+    state.failover().adopted(known);
+    if (wasEqual) {
+      state.failover().sawPrimary();
+    }
     predecessor = known.epoch() == previous.epoch() + 1 ? previous.primary() : null;
     if (!leads()) {
       boolean departs = previous.hasMember(context.self()) && !replica.isMember();
@@ -143,6 +149,7 @@ final class Succession {
     Configuration known = replica.configuration();
     return known.primary().equals(context.self())
         && known.epoch() != mayHaveLed
+        && state.failover().mayLead(known)
         && !state.chain().state().forgetful()
         && replica.copy() != null;
   }

@@ -35,6 +35,7 @@ import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.keyspace.TransactionRecord;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -233,7 +234,7 @@ public final class Shard {
   }
 
   /** The disk went back in time: see {@link Replica#rollBack}. */
-  public void rollBack(Now now, Runnable whenDurable) {
+  public void rollBack(Now now, boolean restored, Runnable whenDurable) {
     context.step(now);
     context.setRepairing(true);
     int[] pending = {replicas.all().size() + 1};
@@ -243,13 +244,18 @@ public final class Shard {
             whenDurable.run();
           }
         };
-    replicas.all().forEach(replica -> replica.rollBack(one));
+    replicas.all().forEach(replica -> replica.rollBack(restored, one));
     one.run();
   }
 
   /** See {@link ReplicaContext#setRepairing}. */
   public void setRepairing(boolean repairing) {
     context.setRepairing(repairing);
+  }
+
+  /** See {@link ReplicaContext#setDiskAge}. */
+  public void setDiskAge(Duration age) {
+    context.setDiskAge(age);
   }
 
   public void setAiling(AilingNodes nodes) {

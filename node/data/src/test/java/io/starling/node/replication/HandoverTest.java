@@ -211,8 +211,9 @@ class HandoverTest {
     }
     ensemble.hold("a>b", Sync.class::isInstance);
     ensemble.hold("a>d", Sync.class::isInstance);
-    ensemble.passUntil(() -> ensemble.replica('a').configuration().epoch() == epoch);
+    ensemble.passUntil(() -> ensemble.replica('a').configuration().epoch() >= epoch);
     ensemble.pass(100);
+    assertTrue(ensemble.replica('a').isPrimary());
     assertEquals(List.of(), ensemble.onTheWay("a>b", Sync.class), "it makes nobody equal to it");
     assertEquals(List.of(), ensemble.onTheWay("a>d", Sync.class), "it makes nobody equal to it");
   }

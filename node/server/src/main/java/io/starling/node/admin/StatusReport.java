@@ -19,6 +19,7 @@ import java.util.Objects;
  * @param maintenance the nodes with a window in the next week; older nodes omit it
  * @param featureLevel the lowest of any segment; older nodes omit it
  * @param inDoubt of the segments that the node leads; older nodes omit it
+ * @param restores the restore from snapshots of the last day, if any; older nodes omit it
  */
 public record StatusReport(
     String version,
@@ -32,7 +33,15 @@ public record StatusReport(
     List<SegmentReport> segments,
     List<MaintenanceReport> maintenance,
     Integer featureLevel,
-    List<InDoubtReport> inDoubt) {
+    List<InDoubtReport> inDoubt,
+    List<RestoreReport> restores) {
+
+  /**
+   * @param at when it was last noticed, in ISO 8601
+   * @param nodes that have noticed it
+   * @param cost what the data may lack, in words
+   */
+  public record RestoreReport(String at, List<String> nodes, String cost) {}
 
   /** A transaction that keeps keys of {@code segment} locked until {@code anchor} serves again. */
   public record InDoubtReport(String transaction, int segment, int anchor) {}
@@ -44,6 +53,7 @@ public record StatusReport(
     segments = List.copyOf(segments);
     maintenance = maintenance == null ? List.of() : List.copyOf(maintenance);
     inDoubt = inDoubt == null ? List.of() : List.copyOf(inDoubt);
+    restores = restores == null ? List.of() : List.copyOf(restores);
     featureLevel = Objects.requireNonNullElse(featureLevel, FeatureLevel.STRINGS);
   }
 
@@ -70,6 +80,7 @@ public record StatusReport(
         segments,
         List.of(),
         FeatureLevel.LATEST,
+        List.of(),
         List.of());
   }
 
@@ -87,7 +98,8 @@ public record StatusReport(
         otherSegments,
         maintenance,
         featureLevel,
-        inDoubt);
+        inDoubt,
+        restores);
   }
 
   public StatusReport withInDoubt(List<InDoubtReport> all) {
@@ -103,6 +115,7 @@ public record StatusReport(
         segments,
         maintenance,
         featureLevel,
-        all);
+        all,
+        restores);
   }
 }

@@ -322,12 +322,16 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   @Override
   public SegmentCopy openCopy(int segment, Version floor) {
     Optional<CountedStore> counted = counts.take(segment);
+    Version purged = stores.find(segment).isPresent() ? log.purgedThrough(segment) : Version.ZERO;
     SegmentStore store =
         buffers.open(segment, stores.find(segment).orElseGet(() -> stores.create(segment)));
     Version laid = log.floorOf(segment, floor);
-    return counted.isPresent()
-        ? counted.get().open(segment, store, logOf(segment), laid)
-        : SegmentCopy.open(segment, store, logOf(segment), laid);
+    SegmentCopy copy =
+        counted.isPresent()
+            ? counted.get().open(segment, store, logOf(segment), laid)
+            : SegmentCopy.open(segment, store, logOf(segment), laid);
+    copy.resumeFrom(purged);
+    return copy;
   }
 
   private WriteAheadLog logOf(int segment) {

@@ -96,10 +96,10 @@ public final class JournalReplay {
   }
 
   private void noteFloor(JournalRecord record) {
-    if (record instanceof Written(int segment, Write.Floor floor)) {
-      floors.note(segment, floor.version());
+    if (record instanceof Written(int segment, Write write)) {
+      floors.note(segment, write);
     } else if (record instanceof Reset(int segment)) {
-      floors.note(segment, Version.ZERO);
+      floors.noteReset(segment);
     }
   }
 

@@ -156,9 +156,7 @@ final class Recovery {
                     segment,
                     recovered);
                 // The replay has restored the entries that a power loss tore.
-                mark(
-                    segment,
-                    mayHaveLostPages() ? CopyMarks::asSuspect : CopyMarks::asMissingEntries);
+                mark(segment, mayHaveLostPages() ? CopyMarks::asTorn : CopyMarks::asMissingEntries);
               } else if (wasCleanStop() && !failure.isThere()) {
                 LOG.warn("Segment {}: repaired a damaged file index", segment);
               }

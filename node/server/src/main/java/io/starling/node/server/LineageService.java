@@ -5,7 +5,9 @@ import io.netty.util.concurrent.Promise;
 import io.starling.gossip.lineage.Lineage;
 import io.starling.gossip.lineage.LineageCodec;
 import io.starling.gossip.lineage.LineageRecord;
+import io.starling.gossip.lineage.LineageTable;
 import io.starling.gossip.lineage.Lineages;
+import io.starling.gossip.lineage.Restore;
 import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.gossip.transport.PeerAddress;
@@ -15,11 +17,10 @@ import io.starling.node.controlloop.PeerMessages;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.server.catalog.ReplicatedCatalog;
 import io.starling.node.shard.Shard;
-import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +51,7 @@ final class LineageService implements Lineages.Output {
   private final ClusterEntry entry;
   private final Lineages lineages;
   private long changeCount;
+  private boolean wasRestored;
   private long tickedAtNanos = System.nanoTime();
 
   LineageService(NodeParts parts, ReplicatedCatalog catalog, ClusterEntry entry, long runId) {
@@ -64,19 +66,26 @@ final class LineageService implements Lineages.Output {
             stored,
             entry.hadPeers(),
             runId,
-            () -> parts.disk().level().current() >= FeatureLevel.RESILIENT,
+            parts.disk().level()::current,
             this);
     boolean forked = record != null && stored.own().equals(Lineage.NONE);
     if (forked || stored.repairing()) {
       catalog.renewWriter();
     }
+    Duration age = stored.ageAt(parts.clock().now().wallMillis());
+    parts
+        .loops()
+        .all()
+        .forEach(loop -> loop.eventLoop().execute(() -> loop.shard().setDiskAge(age)));
   }
 
   /** Call it when the loops have their segments, before the peer port accepts connections. */
   void listen() {
     inEachShard(shard -> shard.setRepairing(stored.repairing()));
     NettyPeerTransport transport = parts.transport();
-    transport.checkLineages(lineages);
+    transport.checkLineages(
+        lineages,
+        node -> parts.pings().sinceAnsweredPing(node, parts.clock().now().monotonicNanos()));
     PeerMessages.listen(
         transport,
         MessageKind.LINEAGE,
@@ -100,22 +109,31 @@ final class LineageService implements Lineages.Output {
 
   /** Asks the other nodes what they know of this one, if that is due; blocks for their answers. */
   void inquire() throws InterruptedException {
-    if (!lineages.isInquiring()) {
-      return;
-    }
-    List<PeerAddress> addresses = entry.addresses(parts.settings().network());
-    for (int round = 0; round < ROUNDS_MAX; round++) {
-      CountDownLatch answers = new CountDownLatch(addresses.size());
-      addresses.forEach(
-          address ->
-              parts.transport().connect(address).whenComplete((node, end) -> answers.countDown()));
-      boolean unused = answers.await(ANSWER_TIME.toNanos(), TimeUnit.NANOSECONDS);
-      if (!lineages.takeTwinSuspicion()) {
-        break;
-      }
+    for (int round = 0; round < ROUNDS_MAX && !inquireOnce(); round++) {
       Thread.sleep(ROUND_PAUSE);
     }
+  }
+
+  /** False while a twin may be running: this node then stays closed, and asks again. */
+  private boolean inquireOnce() throws InterruptedException {
+    if (!lineages.isInquiring()) {
+      return true;
+    }
+    List<PeerAddress> addresses = entry.addresses(parts.settings().network());
+    CountDownLatch answers = new CountDownLatch(addresses.size());
+    addresses.forEach(
+        address ->
+            parts.transport().connect(address).whenComplete((node, end) -> answers.countDown()));
+    boolean unused = answers.await(ANSWER_TIME.toNanos(), TimeUnit.NANOSECONDS);
+    if (lineages.takeTwinSuspicion()) {
+      return false;
+    }
     lineages.endInquiry();
+    return true;
+  }
+
+  Optional<Restore> recentRestore() {
+    return lineages.recentRestore();
   }
 
   boolean isClone() {
@@ -128,15 +146,21 @@ final class LineageService implements Lineages.Output {
    * @param probesDisk whether to write although nothing has changed, which shows a disk's speed
    */
   void tick(boolean probesDisk) {
+    if (System.nanoTime() - tickedAtNanos < TICK_NANOS) {
+      return;
+    }
     try {
-      inquire();
+      boolean unused = inquireOnce();
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }
-    if (System.nanoTime() - tickedAtNanos >= TICK_NANOS) {
-      tickedAtNanos = System.nanoTime();
-      advance(probesDisk);
+    tickedAtNanos = System.nanoTime();
+    advance(probesDisk);
+    boolean isRestored = recentRestore().isPresent();
+    if (isRestored && !wasRestored) {
+      LOG.warn("The cluster was restored from snapshots of different times. {}.", Restore.COST);
     }
+    wasRestored = isRestored;
   }
 
   private synchronized void advance(boolean always) {
@@ -177,7 +201,7 @@ final class LineageService implements Lineages.Output {
   }
 
   @Override
-  public void broadcast(Map<NodeId, Lineage> table) {
+  public void broadcast(LineageTable table) {
     byte[] bytes = LineageCodec.encode(table);
     parts.transport().connectedPeers().forEach(peer -> send(peer, bytes));
   }
@@ -192,12 +216,30 @@ final class LineageService implements Lineages.Output {
         "This data directory is older than the state in which node {} has seen it; its replicas"
             + " neither vote nor count until they are repaired",
         witness);
+    disown(/* restored= */ false, then);
+  }
+
+  @Override
+  public void restored(Runnable then) {
+    LOG.warn(
+        "This data directory is from another time than those of the other nodes, as after a restore"
+            + " of all disks. A segment that is closed opens when all its members have started");
+    disown(/* restored= */ true, then);
+  }
+
+  @Override
+  public long wallMillis() {
+    return parts.clock().now().wallMillis();
+  }
+
+  private void disown(boolean restored, Runnable then) {
     catalog.renewWriter();
     AtomicInteger pending = new AtomicInteger(parts.loops().all().size());
     inEachShard(
         shard ->
             shard.rollBack(
                 parts.clock().now(),
+                restored,
                 () -> {
                   if (pending.decrementAndGet() == 0) {
                     then.run();

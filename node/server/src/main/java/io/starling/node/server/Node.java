@@ -143,6 +143,7 @@ public final class Node implements RunningNode {
   private void serveAdminApi() {
     ClusterPicture picture = control.picture();
     NodeMetrics metrics = parts.metrics();
+    picture.reportRestores(lineage::recentRestore);
     clients.registerGauges(picture);
     control.registerGauges();
     pings.registerGauges();

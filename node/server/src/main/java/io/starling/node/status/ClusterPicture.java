@@ -2,6 +2,7 @@ package io.starling.node.status;
 
 import io.starling.forecast.shed.ZoneRule;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.lineage.Restore;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.HealthReport;
@@ -31,6 +32,8 @@ import io.starling.node.settings.NodeSettings;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,6 +75,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
   private final Readiness initialReplication;
   private final Supplier<List<NodeId>> cutOff;
   private volatile boolean stopping;
+  private volatile Supplier<Optional<Restore>> restore = Optional::empty;
 
   /**
    * @param moves of this node, all of them
@@ -119,6 +123,10 @@ public final class ClusterPicture implements StatusSource, Readiness {
       all.addAll(loop.snapshot());
     }
     return all;
+  }
+
+  public void reportRestores(Supplier<Optional<Restore>> recent) {
+    restore = recent;
   }
 
   /** From now on this node is not ready: its ports are about to close. */
@@ -238,7 +246,15 @@ public final class ClusterPicture implements StatusSource, Readiness {
                 it ->
                     new StatusReport.InDoubtReport(
                         it.record().id().toString(), it.segment(), it.record().peer()))
-            .toList());
+            .toList(),
+        restore.get().stream().map(ClusterPicture::restoreReport).toList());
+  }
+
+  private static StatusReport.RestoreReport restoreReport(Restore restore) {
+    return new StatusReport.RestoreReport(
+        Instant.ofEpochMilli(restore.atMillis()).truncatedTo(ChronoUnit.SECONDS).toString(),
+        restore.nodes().stream().map(NodeId::toHex).toList(),
+        Restore.COST);
   }
 
   /** The lowest feature level of any segment. */

@@ -36,6 +36,11 @@ public final class StatusText {
     if (!report.ready()) {
       out.append("Not ready: ").append(String.join("; ", report.obstacles())).append('\n');
     }
+    for (StatusReport.RestoreReport restore : report.restores()) {
+      out.append(
+          "Restored from snapshots of different times at %s. %s.%n"
+              .formatted(restore.at(), restore.cost()));
+    }
     out.append('\n').append(nodes(report.nodes()));
     for (NodeReport node : report.nodes()) {
       node.troubles()

@@ -17,7 +17,8 @@ import io.starling.storage.entry.Version;
  *     io.starling.node.replication.UndoneFlush}); {@link Version#ZERO} if none
  * @param lost whether the files of the copy were lost and it has not been refilled since; a lost
  *     copy is also suspect
- * @param formerBase the base that the copy had before it was found damaged; otherwise 0
+ * @param formerBase the base that the copy had when it was found damaged, rolled back or torn;
+ *     otherwise 0
  * @param completeness whether it equals a prefix of the history; independent of {@code suspect}
  */
 public record CopyMarks(
@@ -59,6 +60,15 @@ public record CopyMarks(
   public CopyMarks asRolledBack() {
     long former = Math.max(1, Math.max(base, formerBase));
     return new CopyMarks(0, true, floor, staged, undone, true, former, Completeness.PARTIAL);
+  }
+
+  /**
+   * The same copy after a power loss has torn some entries. The journal has most likely restored
+   * them, so it keeps its base, which no other copy with a former base does.
+   */
+  public CopyMarks asTorn() {
+    long former = Math.max(base, formerBase);
+    return new CopyMarks(base, true, floor, staged, undone, lost, former, completeness);
   }
 
   public CopyMarks equalTo(long epoch) {

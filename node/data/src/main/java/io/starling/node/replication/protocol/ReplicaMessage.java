@@ -103,6 +103,11 @@ public sealed interface ReplicaMessage {
           Completeness.COMPLETE,
           Version.ZERO);
     }
+
+    /** See {@link CopyMarks#asTorn}. */
+    public boolean isTorn() {
+      return base > 0 && formerBase > 0;
+    }
   }
 
   /** A sealed primary to those who will hold the segment: do you hold your copy still? */
