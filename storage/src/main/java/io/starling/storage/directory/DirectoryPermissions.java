@@ -22,7 +22,7 @@ public final class DirectoryPermissions {
   private static final Pattern OWN =
       Pattern.compile(
           "(lock|identity|boot|shm|clean-stop|sync-failed|removed|catalog|history|dimensions"
-              + "|empty-at-fork"
+              + "|empty-at-fork|wrong-clock"
               + "|synced-stop|decisions|learned|demand|demand-import|metadata|journal|segments|reserve)"
               + "(\\.unfinished)?");
 

@@ -168,7 +168,14 @@ public final class ClusterTime {
     Reading reading =
         new Reading(used + pong.errorMillis(), used, atNanos, pong.trust(), pong.backed());
     readings.put(peer, reading);
-    if (before == null
+    // After a pause of either machine, each would count the absent nodes' votes for itself.
+    boolean contested =
+        reading.backed
+            && reading.trust == Trust.TRUSTED
+            && !reading.isWithin(TOLERANCE_MILLIS, ownOffset(now))
+            && readings.values().removeIf(each -> !each.isPresent(now));
+    if (contested
+        || before == null
         || before.trust != reading.trust
         || !before.isPresent(now)
         || !before.isWithin(TOLERANCE_MILLIS, reading.offsetMillis)) {

@@ -35,6 +35,21 @@ final class ClusterTimeTest {
   }
 
   @Test
+  void twoNodesUseOneTimeAfterOneWasPausedWhileTheThirdIsAway() {
+    Node a = new Node(0);
+    Node paused = new Node(0);
+    meet(a, paused, new Node(0));
+    trueMillis += 10_000;
+    meet(a, paused);
+    trueMillis += 60_000;
+    paused.bootMillis += 60_000;
+    paused.wrong = -60_000;
+    meet(a, paused);
+    meet(a, paused);
+    assertEquals(a.error(), paused.error());
+  }
+
+  @Test
   void aSmallOffsetIsLeftAloneAndALargeOneUntilItIsSmall() {
     Node[] all = {new Node(900), new Node(0), new Node(0)};
     meet(all);

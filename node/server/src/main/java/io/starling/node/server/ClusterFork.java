@@ -99,6 +99,7 @@ public final class ClusterFork {
       long unused = metadata.put(NAME, receipt(id, name));
       metadata.sync();
       Files.deleteIfExists(emptyAtFork);
+      Files.deleteIfExists(path.resolve(DistrustFile.NAME));
       Files.deleteIfExists(ExclusionMarker.CLONED.path(path));
       DurableFiles.forceNames(path);
       ClusterMetadata forked =
