@@ -216,6 +216,9 @@ public final class WriteBehind {
 
   /** Call between writes, many times a second, with the monotonic time. */
   public void tick(long nanos) {
+    if (stopped) {
+      return;
+    }
     nowNanos = nanos;
     recentPosition = disk.journalPosition();
     tolerate();

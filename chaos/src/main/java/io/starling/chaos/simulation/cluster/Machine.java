@@ -284,11 +284,16 @@ public final class Machine implements SimulatedDisk.Observer {
     disk.storeAtRest(new SegmentRecord(record.chain(), marks));
   }
 
-  /** The process dies, as by kill -9; or stops as planned, if it has announced that. */
-  public void crash() {
+  /** The process ends as it has announced, unless a fault has come first. */
+  public void stop() {
     if (stopping && process != null && !isPaused()) {
       disk.stopProcess();
     }
+    crash();
+  }
+
+  /** The process dies, as by kill -9. */
+  public void crash() {
     end();
     disk.lostProcess();
     context.post().hungUp(id);

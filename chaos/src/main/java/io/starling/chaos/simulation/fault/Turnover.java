@@ -140,7 +140,7 @@ public final class Turnover {
     queue.after(
         1 + random.nextLong(3000 * MILLI),
         () -> {
-          machine.crash();
+          machine.stop();
           queue.after(1 + random.nextLong(3000 * MILLI), machine::start);
         });
   }

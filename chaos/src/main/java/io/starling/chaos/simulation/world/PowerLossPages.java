@@ -4,7 +4,7 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.journal.JournalRecord;
 import java.util.Collection;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
@@ -14,9 +14,9 @@ record PowerLossPages(BufferedStores stores, RandomGenerator random) {
   private static final int FATES = 3;
 
   /** Returns the segments in which an entry is torn. */
-  SortedSet<Integer> write(
+  NavigableSet<Integer> write(
       List<JournalRecord> lost, SimulatedJournal journal, Collection<Integer> copies) {
-    SortedSet<Integer> torn = new TreeSet<>();
+    NavigableSet<Integer> torn = new TreeSet<>();
     lost.forEach(record -> write(record, journal, torn));
     // A start also finds entries torn that the replay then restores.
     copies.stream().filter(segment -> random.nextInt(FATES) == 0).forEach(torn::add);
@@ -24,7 +24,7 @@ record PowerLossPages(BufferedStores stores, RandomGenerator random) {
   }
 
   /** Each entry that had reached its map is written, torn or lost, independently of the others. */
-  private void write(JournalRecord record, SimulatedJournal journal, SortedSet<Integer> torn) {
+  private void write(JournalRecord record, SimulatedJournal journal, NavigableSet<Integer> torn) {
     if (!(record instanceof JournalRecord.Written(int segment, Write.Put put))) {
       return;
     }

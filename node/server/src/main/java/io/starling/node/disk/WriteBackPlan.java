@@ -14,8 +14,11 @@ import java.util.List;
  * <p>The caller drains each batch while it syncs the one before.
  */
 final class WriteBackPlan {
-  /** Until it is measured, the disk is taken for a cloud volume that writes this in a second. */
-  private static final double ASSUMED_BYTES = 100 << 20;
+  /**
+   * The cost that is taken to need a second, until that is measured: a cloud volume writes three
+   * times as much, and a store that is mapped as a whole can dirty three times its cost.
+   */
+  private static final double ASSUMED_BYTES = 33 << 20;
 
   private static final double ASSUMED_NANOS = 1e9;
 

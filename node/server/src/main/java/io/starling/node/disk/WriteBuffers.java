@@ -215,6 +215,9 @@ final class WriteBuffers implements DiskSpace {
       if (!task.awaitUninterruptibly(nanos, TimeUnit.NANOSECONDS)) {
         throw new IllegalStateException("an event loop did not write its buffered changes in time");
       }
+      if (!task.isSuccess()) {
+        throw new IllegalStateException("could not write buffered changes", task.cause());
+      }
     }
   }
 

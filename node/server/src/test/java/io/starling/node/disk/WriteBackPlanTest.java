@@ -51,6 +51,6 @@ class WriteBackPlanTest {
     assertEquals(
         backlog.subList(1, 2), new WriteBackPlan(backlog, BATCH_BYTES, 0, 20 * SECOND).next(0));
     assertEquals(
-        backlog.subList(0, 1), new WriteBackPlan(backlog, BATCH_BYTES, 0, 100 * SECOND).next(0));
+        backlog.subList(0, 1), new WriteBackPlan(backlog, BATCH_BYTES, 0, 300 * SECOND).next(0));
   }
 }

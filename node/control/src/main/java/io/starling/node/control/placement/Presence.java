@@ -60,6 +60,8 @@ final class Presence {
     }
     addedNanos.keySet().retainAll(missingSince.keySet());
     forgotten.retainAll(missingSince.keySet());
+    // A repair that has begun goes on when the member returns that cut the wait short.
+    forgotten.addAll(gone(nowNanos));
   }
 
   /** Whoever is missing counts as gone from now on, until it is seen again. */

@@ -110,6 +110,10 @@ class PresenceTest {
     assertEquals(List.of(), presence.gone(2 * GRACE - 1));
     assertEquals(List.of(B, C), presence.gone(2 * GRACE));
     assertEquals(Duration.ofNanos(GRACE), presence.graces(2 * GRACE).get(B));
+
+    presence.observe(members(A), placed(A, B, C), 2 * GRACE);
+    presence.observe(members(A, C), placed(A, B, C), 2 * GRACE + 1);
+    assertEquals(List.of(B), presence.gone(2 * GRACE + 1), "its repair goes on");
   }
 
   @Test
