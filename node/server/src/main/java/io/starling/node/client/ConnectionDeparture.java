@@ -36,6 +36,10 @@ final class ConnectionDeparture {
   private volatile @Nullable MoveNotice sent;
   private boolean noticeOverdue;
   private boolean awaitsClient;
+
+  /** A client that is still connected long after a notice has ignored it. */
+  private boolean mayBeCrossed;
+
   private boolean closeWanted;
   private boolean closeOverdue;
 
@@ -119,7 +123,7 @@ final class ConnectionDeparture {
   boolean endsBefore(List<byte[]> request) {
     advance(/* quiet= */ false);
     MoveNotice notice = sent;
-    if (notice != null && !connection.handle().isInTransaction()) {
+    if (notice != null && mayBeCrossed && !connection.handle().isInTransaction()) {
       Command command = CommandTable.find(request.getFirst());
       if (command != null && notice.wouldLose(command)) {
         connection.end();
@@ -158,6 +162,8 @@ final class ConnectionDeparture {
       awaitsClient = true;
       connection.push(message);
       later(MOVE_TIMEOUT, () -> awaitsClient &= !notice.equals(sent));
+      mayBeCrossed = true;
+      later(NOTICE_LIFETIME, () -> mayBeCrossed &= !notice.equals(sent));
     }
     unsent = null;
   }

@@ -94,13 +94,17 @@ record ConnectionHandle(
   }
 
   @Override
+  public void beginLongWait() {
+    port.dispatch().extensions().forEach(extension -> extension.onLongWait(this));
+  }
+
+  @Override
   public void setBlocked(boolean blocked) {
     session().setBlocked(blocked);
     statistics().addBlocked(blocked ? 1 : -1);
     replies.suspendWindow(blocked);
     if (blocked) {
       loop.execute(connection::attendBlocked);
-      port.dispatch().extensions().forEach(extension -> extension.onBlocked(this));
     } else {
       clock().heard(nanoTime());
       connection.barrier().restartHeld(nanoTime());

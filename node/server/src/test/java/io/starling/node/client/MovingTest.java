@@ -205,6 +205,16 @@ class MovingTest {
   }
 
   @Test
+  void aStopEndsAWaitAsAtItsTimeoutAlsoIfMovingIsNotSafe() throws IOException {
+    try (RawClient client = connect("go-redis")) {
+      block(client, 0);
+      moveAll(Closing.NEVER);
+      var unused = port.ports.drain();
+      assertEquals(NIL, client.readToEnd());
+    }
+  }
+
+  @Test
   void aLongWaitOfRedisPyIsKeptAliveAndItsPoolGetsNoMoving() throws IOException {
     try (RawClient waiter = connect("redis-py");
         RawClient other = connect("redis-py")) {

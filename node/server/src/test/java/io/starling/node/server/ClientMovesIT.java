@@ -52,6 +52,7 @@ class ClientMovesIT {
       }
       checkTheSentinelPort(first);
       checkThatIdsNameNoStranger(first, second);
+      checkThatANewSubscriptionOfRedisPyIsKeptAlive(first);
       rotate(secret, nodes);
       stopUnderAClient(third, first);
       try (RealNode restarted = third.restart()) {
@@ -76,6 +77,19 @@ class ClientMovesIT {
         "" + RealNode.freePort(),
         Setting.REPLICA_PORT,
         "" + RealNode.freePort());
+  }
+
+  private void checkThatANewSubscriptionOfRedisPyIsKeptAlive(RealNode node) throws Exception {
+    try (LineClient client = new LineClient(node.port())) {
+      String subscribed =
+          client.call(
+              "HELLO 3 AUTH default " + password,
+              "CLIENT MAINT_NOTIFICATIONS ON",
+              "CLIENT SETINFO LIB-NAME redis-py",
+              "SUBSCRIBE news");
+      assertEquals("subscribe news 1", subscribed);
+      assertEquals("MIGRATED 0", client.read());
+    }
   }
 
   private static int sentinelPort(RealNode node) {

@@ -9,6 +9,7 @@ import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.io.TaskLoop;
+import io.starling.node.client.moving.MaintenanceNotices;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
@@ -176,13 +177,14 @@ public final class BlockedClients implements ConnectionExtension {
   }
 
   /**
-   * At a stop, a client that is told to move expects no error, so its wait ends as at a timeout.
+   * At a stop, a client that takes maintenance notifications expects no error, so its wait ends as
+   * at a timeout.
    */
   private Reply farewell(Connection connection) {
     if (!stopping) {
       return SENT_AWAY;
     }
-    return connection.isMoving() ? Reply.NIL_ARRAY : STOPPING;
+    return MaintenanceNotices.areWanted(connection) ? Reply.NIL_ARRAY : STOPPING;
   }
 
   /** A primary has woken a waiter of this node; any thread. */

@@ -154,6 +154,7 @@ final class ClientWait implements BlockedCommand.Driver {
   public void blocked() {
     blocked = true;
     connection.setBlocked(true);
+    connection.beginLongWait();
     // The user may have changed during the first pass.
     recheck(user -> true);
   }

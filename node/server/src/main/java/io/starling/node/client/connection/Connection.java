@@ -85,6 +85,9 @@ public interface Connection {
   /** The held request begins or ends a wait, which counts as neither latency nor idle time. */
   void setBlocked(boolean blocked);
 
+  /** A blocking command or a subscription begins, in which the client may hear nothing for long. */
+  void beginLongWait();
+
   void startMonitor();
 
   /** Checks a dispatched request again after it has waited; returns the error or null. */

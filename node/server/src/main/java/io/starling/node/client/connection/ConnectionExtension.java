@@ -60,8 +60,8 @@ public interface ConnectionExtension {
   /** The client sent RESET. */
   default void onReset(Connection connection) {}
 
-  /** A command of the connection begins to wait. */
-  default void onBlocked(Connection connection) {}
+  /** See {@link Connection#beginLongWait}. */
+  default void onLongWait(Connection connection) {}
 
   /** A blocked client has closed its side of the connection. */
   default void onAbandoned(Connection connection) {}

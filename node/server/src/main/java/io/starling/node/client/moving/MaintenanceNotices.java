@@ -59,10 +59,9 @@ public final class MaintenanceNotices implements ConnectionExtension {
   }
 
   @Override
-  public void onBlocked(Connection connection) {
-    if (connection.attribute(WANTED).get() != null
-        && ClientLibrary.of(connection) == ClientLibrary.REDIS_PY) {
-      RelaxedTimeout.onBlocked(connection);
+  public void onLongWait(Connection connection) {
+    if (areWanted(connection) && ClientLibrary.of(connection) == ClientLibrary.REDIS_PY) {
+      RelaxedTimeout.onLongWait(connection);
     }
   }
 
@@ -104,7 +103,7 @@ public final class MaintenanceNotices implements ConnectionExtension {
   }
 
   /** Whether a client can be told to move. Cluster clients and Sentinels are not. Any thread. */
-  static boolean areWanted(Connection connection) {
+  public static boolean areWanted(Connection connection) {
     return wishOf(connection) != null;
   }
 
@@ -130,7 +129,9 @@ public final class MaintenanceNotices implements ConnectionExtension {
     return switch (ClientLibrary.of(connection)) {
       case LETTUCE -> true;
       case REDIS_PY ->
-          !RelaxedTimeout.hasWaitedLong(connection) && Subscriber.of(connection) == null;
+          !connection.session().isBlocked()
+              && !RelaxedTimeout.hasWaitedLong(connection)
+              && Subscriber.of(connection) == null;
       case GO_REDIS -> false;
       case NODE_REDIS, OTHER ->
           !connection.hasLastingState()

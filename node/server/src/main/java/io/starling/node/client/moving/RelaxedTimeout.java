@@ -3,16 +3,18 @@ package io.starling.node.client.moving;
 import io.netty.util.AttributeKey;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.io.TaskLoop;
+import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.resp.RespVersion;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the blocking commands of one redis-py connection from the socket timeout of ten seconds
- * that its pool has after a MOVING from any node. While that message is valid, each MIGRATED
- * restarts the timeout; afterwards it restores the application's own. Used in the connection's
- * loop, unless noted.
+ * Keeps the blocking commands and subscriptions of one redis-py connection from the socket timeout
+ * of ten seconds that its pool has after a MOVING from any node. While that message is valid, each
+ * MIGRATED restarts the timeout; afterwards it restores the application's own. Used in the
+ * connection's loop, unless noted.
  */
 final class RelaxedTimeout {
   private static final AttributeKey<RelaxedTimeout> KEY = AttributeKey.valueOf("relaxed-timeout");
@@ -33,8 +35,8 @@ final class RelaxedTimeout {
     this.connection = connection;
   }
 
-  /** A command of the connection begins to wait. */
-  static void onBlocked(Connection connection) {
+  /** A blocking command or a subscription begins. */
+  static void onLongWait(Connection connection) {
     RelaxedTimeout timeout = connection.attribute(KEY).get();
     if (timeout == null) {
       timeout = new RelaxedTimeout(connection);
@@ -58,7 +60,8 @@ final class RelaxedTimeout {
 
   private void send(long messages) {
     timer = null;
-    if (connection.session().isBlocked()) {
+    boolean waits = connection.session().isBlocked() || Subscriber.of(connection) != null;
+    if (waits && connection.session().version() == RespVersion.RESP3) {
       waitedLong = true;
       connection.push(MIGRATED);
       if (messages > 1) {

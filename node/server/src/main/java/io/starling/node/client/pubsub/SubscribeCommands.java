@@ -139,6 +139,7 @@ final class SubscribeCommands implements ConnectionExtension {
     }
     if (connection.attribute(Subscriber.KEY).getAndSet(subscriber) == null) {
       subscribers.incrementAndGet();
+      connection.beginLongWait();
     }
     subscriber.drain();
     return PendingReply.NONE;
