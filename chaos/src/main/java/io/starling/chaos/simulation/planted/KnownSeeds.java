@@ -23,40 +23,42 @@ public final class KnownSeeds {
           IMMORTAL_STAGED_FILE,
           LEASE_OF_AN_UNKNOWN_LIST,
           COUNTED_BEFORE_THE_STORE_IS_SYNCED,
-          UNFINISHED_AGREEMENT ->
+          UNFINISHED_AGREEMENT,
+          UNRECORDED_LOG ->
           OptionalLong.of(2);
-      case HIDDEN_GAP, FORGOTTEN_TOMBSTONES, DECIDED_ALONE, LEASE_OF_THE_WEDGED ->
+      case HIDDEN_GAP, FORGOTTEN_TOMBSTONES, LEASE_OF_THE_WEDGED, OUTDATED_LEASE_READ ->
           OptionalLong.of(3);
-      case IGNORED_DEADLINE, DROPPED_BATCH, OUTDATED_LEASE_READ -> OptionalLong.of(4);
+      case IGNORED_DEADLINE, DROPPED_BATCH, UNTOLD_DECISION, SHARED_VERSION -> OptionalLong.of(4);
       case PARTIAL_TRANSACTION,
           UNDISCARDED_SCRIPT,
           UNLOCKED_SNAPSHOT,
           OUTDATED_LOCK,
           FALSE_FAILURE ->
           OptionalLong.of(5);
-      case REORDERED_QUEUE, INCOMPLETE_LEASE_READ -> OptionalLong.of(6);
+      case REORDERED_QUEUE, UNGROUPED_TAG, SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(6);
       case REPEATED_REQUEST, SUSPECT_LEASE_READ -> OptionalLong.of(8);
-      case EARLY_HANDOVER, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
-      case HALVED_DEADLINE, UNRECORDED_LOG -> OptionalLong.of(10);
+      case EARLY_HANDOVER, EXPIRED_STAGED_FILE, IGNORED_RECEIPT -> OptionalLong.of(9);
+      case HALVED_DEADLINE -> OptionalLong.of(10);
       case UNLOCKED_LOG -> OptionalLong.of(11);
       case IGNORED_WATCH -> OptionalLong.of(12);
       case OWN_CLOCK -> OptionalLong.of(13);
-      case FORGOTTEN_MOVE -> OptionalLong.of(14);
-      case UNGROUPED_TAG -> OptionalLong.of(15);
+      case INCOMPLETE_LEASE_READ -> OptionalLong.of(15);
       case SKIPPED_SEGMENT -> OptionalLong.of(16);
-      case SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(20);
-      case UNSYNCED_SWITCH -> OptionalLong.of(32);
+      case TRUSTED_ROLLBACK -> OptionalLong.of(28);
+      case OUTDATED_FLUSH -> OptionalLong.of(30);
       case SEPARATE_EXPIRY -> OptionalLong.of(34);
       case WORD_OF_ANOTHER, UNRENEWED_WAIT -> OptionalLong.of(37);
+      case UNSYNCED_SWITCH -> OptionalLong.of(38);
       case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE -> OptionalLong.of(39);
-      case IGNORED_RECEIPT -> OptionalLong.of(42);
       case STALE_READ -> OptionalLong.of(49);
       case FORGOTTEN_CLOCK -> OptionalLong.of(56);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
-      case INCOMPLETE_SOURCE -> OptionalLong.of(90);
+      case FORGOTTEN_MOVE -> OptionalLong.of(67);
       case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(96);
-      case MAP_BEFORE_JOURNAL -> OptionalLong.of(243);
-      case OUTDATED_FLUSH -> OptionalLong.of(412);
+      case INCOMPLETE_SOURCE -> OptionalLong.of(123);
+      case DECIDED_ALONE -> OptionalLong.of(144);
+      case MAP_BEFORE_JOURNAL -> OptionalLong.of(175);
+      case UNSTAGED_NEWCOMER -> OptionalLong.of(460);
       default -> OptionalLong.empty();
     };
   }

@@ -187,7 +187,7 @@ public enum PlantedBug {
       "replicas stop granting leases as soon as another node requests a promise",
       BrokenVotes.OfTheDistracted::new),
   UNSTAGED_NEWCOMER(
-      List.of(I11),
+      List.of(I6, I11),
       "a new replica is proposed before it has recorded the proposal",
       BrokenMoves.SaysThatItIsStaged::new),
   WRITES_AFTER_THE_SEAL(
