@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.world;
 import io.starling.antientropy.copy.DetachedCopy;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.sync.CopyWorker;
+import io.starling.chaos.simulation.world.SyncQueue.Request;
 import io.starling.gossip.lineage.LineageRecord;
 import io.starling.node.disk.FloorRecords;
 import io.starling.node.disk.LoadRecords;
@@ -14,7 +15,6 @@ import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreFullException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -26,9 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The disk of one machine: a journal, and a record for each segment. One sync is under way at a
- * time; it covers all that was asked for before it began, first the journal, then the records.
- * Records that need no journal have a sync of their own before that, unless one of the same segment
- * that does was asked for earlier.
+ * time ({@link SyncQueue}); it covers first the journal, then the records.
  *
  * <p>The death of a process loses records that no sync has written yet; the journal is in the page
  * cache and survives. Power loss takes the journal back to some point behind its last sync; pages
@@ -43,19 +41,11 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** How long records wait before they look for room again. */
   private static final long ROOM_NANOS = 10_000_000;
 
-  /**
-   * Something that becomes durable with the next sync.
-   *
-   * @param journal whether the journal does as well
-   * @param pages makes those of a store durable
-   */
-  private record Request(
-      @Nullable SegmentRecord record, boolean journal, @Nullable Runnable pages, Runnable then) {}
-
   private final EventQueue queue;
   private final RandomGenerator random;
   private final Observer observer;
   private final SimulatedWorker worker;
+  private final SyncQueue syncs = new SyncQueue();
   private SimulatedJournal journal = new SimulatedJournal();
   private JournalNotes notes = new JournalNotes(journal);
   private @Nullable SimulatedCheckpoint checkpoint;
@@ -63,12 +53,6 @@ public final class SimulatedDisk implements WriteAheadLog {
   private SortedMap<Integer, SegmentRecord> records = new TreeMap<>();
   private SortedMap<Integer, StorePages> pagesBySegment = new TreeMap<>();
   private BufferedStores stores;
-  private List<Request> waiting = new ArrayList<>();
-  private List<Request> underWay = new ArrayList<>();
-
-  /** What the next sync covers, if it is settled already. */
-  private List<Request> behindJournal = new ArrayList<>();
-
   private long syncedLength;
   private long underWayLength;
   private long session;
@@ -238,7 +222,7 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** The longest sync that has ended since the last call, or is still running. */
   public long takeLongestSyncNanos() {
     long longest =
-        Math.max(longestSyncNanos, underWay.isEmpty() ? 0 : queue.nowNanos() - syncBegunNanos);
+        Math.max(longestSyncNanos, syncs.isSyncing() ? queue.nowNanos() - syncBegunNanos : 0);
     longestSyncNanos = 0;
     return longest;
   }
@@ -278,20 +262,16 @@ public final class SimulatedDisk implements WriteAheadLog {
   }
 
   private void request(Request request) {
-    waiting.add(request);
-    if (underWay.isEmpty()) {
+    syncs.add(request);
+    if (!syncs.isSyncing()) {
       beginSync();
     }
   }
 
   private void beginSync() {
-    underWay = behindJournal;
-    behindJournal = new ArrayList<>();
-    if (underWay.isEmpty()) {
-      split();
-    }
-    underWayLength = syncsJournal(underWay) ? length() : syncedLength;
-    if (syncsJournal(underWay)
+    syncs.begin();
+    underWayLength = syncs.syncsJournal() ? length() : syncedLength;
+    if (syncs.syncsJournal()
         && checkpoint == null
         && queue.nowNanos() - checkpointBegunNanos >= stores.checkpointNanos()) {
       checkpointBegunNanos = queue.nowNanos();
@@ -308,53 +288,28 @@ public final class SimulatedDisk implements WriteAheadLog {
         });
   }
 
-  private static boolean syncsJournal(List<Request> requests) {
-    return requests.stream().anyMatch(Request::journal);
-  }
-
-  private void split() {
-    TreeSet<Integer> bound = new TreeSet<>();
-    for (Request request : waiting) {
-      SegmentRecord record = request.record;
-      if (record != null && request.journal) {
-        bound.add(record.segment());
-      }
-      boolean alone = record != null && !bound.contains(record.segment());
-      (alone ? underWay : behindJournal).add(request);
-    }
-    waiting = new ArrayList<>();
-    if (underWay.isEmpty()) {
-      underWay = behindJournal;
-      behindJournal = new ArrayList<>();
-    }
-  }
-
   private void endSync() {
     longestSyncNanos = Math.max(longestSyncNanos, queue.nowNanos() - syncBegunNanos);
     syncedLength = Math.max(syncedLength, underWayLength);
-    List<Request> done = underWay;
-    underWay = new ArrayList<>();
-    if (checkpoint != null && syncsJournal(done) && checkpoint.goOn(journal, notes, syncedLength)) {
+    if (checkpoint != null
+        && syncs.syncsJournal()
+        && checkpoint.goOn(journal, notes, syncedLength)) {
       checkpoint = null;
     }
-    if (full) {
-      waiting.addAll(0, behindJournal);
-      behindJournal = new ArrayList<>();
-      waiting.addAll(0, done.stream().filter(request -> request.record != null).toList());
-      done = done.stream().filter(request -> request.record == null).toList();
-    }
+    List<Request> done = syncs.end(full);
     done.forEach(this::store);
-    if (!waiting.isEmpty() || !behindJournal.isEmpty()) {
+    if (syncs.hasWaiting()) {
       beginSync();
     }
-    done.forEach(request -> request.then.run());
+    done.forEach(request -> request.then().run());
   }
 
   private void store(Request request) {
-    if (request.pages != null) {
-      request.pages.run();
+    Runnable pages = request.pages();
+    if (pages != null) {
+      pages.run();
     }
-    SegmentRecord record = request.record;
+    SegmentRecord record = request.record();
     if (record != null) {
       records.put(record.chain().known().segment(), record);
       recordsStored++;
@@ -368,14 +323,12 @@ public final class SimulatedDisk implements WriteAheadLog {
    */
   public void lostProcess() {
     session++;
+    List<Request> underWay = syncs.abandon();
     int written = random.nextInt(underWay.size() + 1);
     if (written > 0) {
       syncedLength = Math.max(syncedLength, underWayLength);
     }
     underWay.subList(0, written).forEach(this::store);
-    underWay = new ArrayList<>();
-    behindJournal = new ArrayList<>();
-    waiting = new ArrayList<>();
     stores.end();
     checkpoint = null;
     notes.lostProcess();
