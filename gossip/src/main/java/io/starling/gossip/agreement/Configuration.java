@@ -113,9 +113,16 @@ public record Configuration(
     return new Configuration(segment, epoch + gap, next, members, featureLevel, foundingCopies);
   }
 
-  /** Whether {@link #afterRestart} skips epochs. The first is never opened, so it has no past. */
+  /**
+   * Whether {@link #afterRestart} skips epochs. The first is never opened, so it has no past. A
+   * sole member decides without a witness, so its rolled-back disk must not supersede a running
+   * cluster.
+   */
   public boolean skipsAfterRestart() {
-    return featureLevel >= FeatureLevel.RESTORABLE && epoch > 1 && epoch < RESTART_EPOCH_MAX;
+    return featureLevel >= FeatureLevel.RESTORABLE
+        && members.size() > 1
+        && epoch > 1
+        && epoch < RESTART_EPOCH_MAX;
   }
 
   /** Whether the members may decide that configuration as the next one. */

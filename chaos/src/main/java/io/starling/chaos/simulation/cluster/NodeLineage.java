@@ -50,6 +50,7 @@ final class NodeLineage implements Lineages.Output {
   void start() {
     process.shard().setRepairing(lineages.isRepairing());
     process.shard().setDiskAge(machine.disk().lineage().ageAt(wallMillis()));
+    process.shard().setInquiring(true);
     inquire();
   }
 
@@ -73,6 +74,7 @@ final class NodeLineage implements Lineages.Output {
     }
     if (!isWitnessed || hasMetWitness || machine.wasRestoredWithAll()) {
       lineages.endInquiry();
+      process.shard().setInquiring(false);
     }
   }
 

@@ -68,9 +68,11 @@ public final class ClusterRestore {
   private List<DiskImage> takeSnapshots(boolean moves) {
     Collections.shuffle(machines, random);
     int movesBefore = moves ? random.nextInt(machines.size()) : -1;
-    // A node needs its clock to tell a restore from that restart.
+    // A node needs its clock to skip past that restart, and a sole member skips no epochs.
     boolean restarts =
-        random.nextInt(4) == 0 && machines.stream().noneMatch(each -> each.time().isWrong());
+        random.nextInt(4) == 0
+            && cluster.character().replicas() > 1
+            && machines.stream().noneMatch(each -> each.time().isWrong());
     int restartsBefore = restarts ? random.nextInt(machines.size()) : -1;
     List<DiskImage> images = new ArrayList<>();
     for (Machine machine : machines) {

@@ -46,7 +46,7 @@ final class ChainEdge implements ChainOutput {
 
   @Override
   public boolean leaseAllowsPromise(NodeId proposer, long nowNanos) {
-    if (replica.state().mayHaveReadLeases()) {
+    if (context.isInquiring() || replica.state().mayHaveReadLeases()) {
       return false;
     }
     Optional<Leader> leader = replica.leader();

@@ -384,7 +384,10 @@ final class Follower implements Role {
     long now = context.nanos();
     // A sole member has no peer that its own stall could make seem silent.
     boolean deferred = context.areTakeoversDeferred() && configuration.members().size() > 1;
-    if (deferred || replica.copy() == null || replica.mayHaveReadLeases()) {
+    if (deferred
+        || context.isInquiring()
+        || replica.copy() == null
+        || replica.mayHaveReadLeases()) {
       return false;
     }
     if (configuration.primary().equals(context.self())) {

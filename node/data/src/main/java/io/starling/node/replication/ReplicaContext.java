@@ -73,6 +73,7 @@ public final class ReplicaContext {
   private List<Integer> leaseRequests = new ArrayList<>();
   private long nextId;
   private boolean repairing;
+  private boolean inquiring;
   private Duration diskAge = Duration.ZERO;
   private AilingNodes ailing = AilingNodes.NONE;
   private int targetLevel = FeatureLevel.STRINGS;
@@ -234,6 +235,15 @@ public final class ReplicaContext {
 
   boolean isRepairing() {
     return repairing;
+  }
+
+  /** Sets whether peers are still being asked if the disk is outdated. Nothing is proposed then. */
+  public void setInquiring(boolean isInquiring) {
+    inquiring = isInquiring;
+  }
+
+  boolean isInquiring() {
+    return inquiring;
   }
 
   /** Sets for how long the data directory had not been written when this process started. */

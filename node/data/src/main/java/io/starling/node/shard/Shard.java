@@ -253,6 +253,11 @@ public final class Shard {
     context.setRepairing(repairing);
   }
 
+  /** See {@link ReplicaContext#setInquiring}. */
+  public void setInquiring(boolean inquiring) {
+    context.setInquiring(inquiring);
+  }
+
   /** See {@link ReplicaContext#setDiskAge}. */
   public void setDiskAge(Duration age) {
     context.setDiskAge(age);

@@ -73,10 +73,12 @@ final class LineageService implements Lineages.Output {
       catalog.renewWriter();
     }
     Duration age = stored.ageAt(parts.clock().now().wallMillis());
-    parts
-        .loops()
-        .all()
-        .forEach(loop -> loop.eventLoop().execute(() -> loop.shard().setDiskAge(age)));
+    boolean inquires = lineages.isInquiring();
+    inEachShard(
+        shard -> {
+          shard.setDiskAge(age);
+          shard.setInquiring(inquires);
+        });
   }
 
   /** Call it when the loops have their segments, before the peer port accepts connections. */
@@ -129,6 +131,7 @@ final class LineageService implements Lineages.Output {
       return false;
     }
     lineages.endInquiry();
+    inEachShard(shard -> shard.setInquiring(lineages.isClone()));
     return true;
   }
 
