@@ -35,7 +35,9 @@ public final class EncodedPut {
     return JournalCodec.segmentAt(bytes, start);
   }
 
-  /** The array with the entries, unchanged until {@link FileJournal.Visitor#endOfFile} returns. */
+  /**
+   * The array with the entries, unchanged until {@link RecordedChanges.Visitor#endOfFile} returns.
+   */
   byte[] bytes() {
     return bytes;
   }

@@ -430,27 +430,4 @@ public final class FileJournal implements WriteAheadLog, RecordedChanges, AutoCl
       throw new UncheckedIOException("could not close " + directory, e);
     }
   }
-
-  /** Sees the records of a journal in order. */
-  @FunctionalInterface
-  public interface Visitor {
-    /**
-     * @param position of the beginning of the record
-     */
-    void visit(long position, JournalRecord record);
-
-    /** Sees a put that can be read without decoding it. */
-    default void visitEncoded(long position, EncodedPut put) {
-      visit(position, put.decode());
-    }
-
-    /** Follows the records of each file, whose bytes are overwritten afterwards. */
-    default void endOfFile() {}
-  }
-
-  /** Is asked for each record, in order, whether the visitor is to see it. */
-  @FunctionalInterface
-  public interface Selection {
-    boolean wants(long position, int segment, boolean isPut);
-  }
 }

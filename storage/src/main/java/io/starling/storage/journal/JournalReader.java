@@ -1,7 +1,7 @@
 package io.starling.storage.journal;
 
-import io.starling.storage.journal.FileJournal.Selection;
-import io.starling.storage.journal.FileJournal.Visitor;
+import io.starling.storage.journal.RecordedChanges.Selection;
+import io.starling.storage.journal.RecordedChanges.Visitor;
 import io.starling.storage.journal.ReplaySummary.Damage;
 import io.starling.storage.record.RecordLayout;
 import java.nio.ByteBuffer;

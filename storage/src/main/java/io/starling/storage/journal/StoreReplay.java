@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Encoded entries are read where they lie, and put in groups whose memory is fetched together.
  * The stores must copy them, as maps do.
  */
-public final class StoreReplay implements FileJournal.Visitor {
+public final class StoreReplay implements RecordedChanges.Visitor {
   private static final int GROUP_ENTRIES = 32;
 
   private final IntFunction<Optional<SegmentStore>> stores;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * scan of its store. With all of them known, one scan is enough, and an entry that a later one
  * removes is never put. Takes memory for at most one version a sweep.
  */
-public final class Sweeps implements FileJournal.Visitor {
+public final class Sweeps implements RecordedChanges.Visitor {
   /** Below the position of every record. */
   static final long BEFORE_ALL = -1;
 

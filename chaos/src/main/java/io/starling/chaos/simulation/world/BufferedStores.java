@@ -1,8 +1,8 @@
 package io.starling.chaos.simulation.world;
 
-import io.starling.node.disk.FloorRecords;
-import io.starling.node.disk.JournalReplay;
-import io.starling.node.disk.LoadRecords;
+import io.starling.node.replay.FloorRecords;
+import io.starling.node.replay.JournalReplay;
+import io.starling.node.replay.LoadRecords;
 import io.starling.storage.buffer.BufferAllowance;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Key;

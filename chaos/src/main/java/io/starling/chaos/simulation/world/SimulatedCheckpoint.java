@@ -1,6 +1,6 @@
 package io.starling.chaos.simulation.world;
 
-import io.starling.node.disk.LoadRecords;
+import io.starling.node.replay.LoadRecords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.starling.chaos.simulation.world;
 
 import io.starling.storage.entry.Write;
-import io.starling.storage.journal.FileJournal.Selection;
-import io.starling.storage.journal.FileJournal.Visitor;
 import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.RecordedChanges;
+import io.starling.storage.journal.RecordedChanges.Selection;
+import io.starling.storage.journal.RecordedChanges.Visitor;
 import io.starling.storage.journal.ReplaySummary;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,6 +10,8 @@ import io.starling.node.loop.LoopBuffers;
 import io.starling.node.loop.NodeDisk;
 import io.starling.node.loop.StoreThread;
 import io.starling.node.quota.NodeQuota;
+import io.starling.node.replay.FloorRecords;
+import io.starling.node.replay.LoadRecords;
 import io.starling.node.replication.protocol.PreparedLoad;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.Shard.LoopPlace;
@@ -20,7 +22,6 @@ import io.starling.storage.chronicle.StoreMaintenance;
 import io.starling.storage.directory.Ballast;
 import io.starling.storage.directory.BootId;
 import io.starling.storage.directory.DataDirectory;
-import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.Checkpoint;
@@ -28,6 +29,7 @@ import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.metadata.FileMetadataStore;
 import io.starling.storage.metadata.MetadataStore;
+import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFullException;
@@ -458,7 +460,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
       metadata.sync();
       stores.close();
       if (buffers.appliedPosition() < journal.position()) {
-        loads.noteSynced(buffers.dirtyStores());
+        buffers.dirtyStores().noteSynced(loads, metadata);
       }
     } catch (UncheckedIOException e) {
       distrust();

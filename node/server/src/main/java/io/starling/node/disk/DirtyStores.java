@@ -1,7 +1,10 @@
 package io.starling.node.disk;
 
 import io.starling.node.platform.DirtyPages;
+import io.starling.node.replay.LoadRecords;
 import io.starling.storage.buffer.WriteBehind.Drained;
+import io.starling.storage.metadata.MetadataStore;
+import io.starling.storage.segment.StoreFullException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -134,6 +137,17 @@ final class DirtyStores {
         bytes = pages.bytes();
       }
       return bytes;
+    }
+  }
+
+  /** Durably notes what the drained stores hold, if there is room. All stores must be synced. */
+  void noteSynced(LoadRecords loads, MetadataStore metadata) {
+    beginSync();
+    endSync(loads::raise);
+    try {
+      long unused = metadata.sync();
+    } catch (StoreFullException full) {
+      // The replay then repeats their records.
     }
   }
 }

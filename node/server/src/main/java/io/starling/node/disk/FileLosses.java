@@ -1,5 +1,6 @@
 package io.starling.node.disk;
 
+import io.starling.node.replay.LoadRecords;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.storage.chronicle.ChronicleSegmentStore;
 import io.starling.storage.entry.Key;

@@ -1,6 +1,9 @@
 package io.starling.node.disk;
 
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.replay.FloorRecords;
+import io.starling.node.replay.JournalReplay;
+import io.starling.node.replay.LoadRecords;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.chronicle.StoreCatalogue;
@@ -9,11 +12,11 @@ import io.starling.storage.chronicle.StoreOpening.Intact;
 import io.starling.storage.chronicle.StoreOpening.Quarantined;
 import io.starling.storage.chronicle.StoreOpening.Recovered;
 import io.starling.storage.directory.DataDirectory;
-import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalTail;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.metadata.MetadataStore;
+import io.starling.storage.segment.PreviousStop;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;

@@ -1,8 +1,7 @@
-package io.starling.node.disk;
+package io.starling.node.replay;
 
-import io.starling.storage.journal.FileJournal.Selection;
+import io.starling.storage.journal.RecordedChanges.Selection;
 import io.starling.storage.metadata.MetadataStore;
-import io.starling.storage.segment.StoreFullException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
@@ -34,24 +33,13 @@ public final class LoadRecords {
     }
   }
 
-  /** Durably notes what the drained stores hold, if there is room. All stores must be synced. */
-  void noteSynced(DirtyStores drained) {
-    drained.beginSync();
-    drained.endSync(this::raise);
-    try {
-      long unused = metadata.sync();
-    } catch (StoreFullException full) {
-      // The replay then repeats their records.
-    }
-  }
-
   private void put(String name, long journalPosition) {
     long unused =
         metadata.put(name, ByteBuffer.allocate(Long.BYTES).putLong(journalPosition).array());
   }
 
   /** Selects the records that are not void, by the present notes. */
-  Selection validRecords() {
+  public Selection validRecords() {
     Map<String, byte[]> notes = metadata.withPrefix(PREFIX);
     int last = notes.keySet().stream().mapToInt(LoadRecords::segmentOf).max().orElse(-1);
     long[] validFrom = new long[last + 1];

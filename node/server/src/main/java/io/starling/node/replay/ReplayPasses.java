@@ -1,4 +1,4 @@
-package io.starling.node.disk;
+package io.starling.node.replay;
 
 import io.starling.storage.segment.SegmentStore;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.Map;
  * of time, so it touches the pages of all its stores again and again. If those exceed the memory,
  * each is read many times; if they exceed what the kernel lets be dirty, written many times.
  */
-final class ReplayPasses {
+public final class ReplayPasses {
   /** Each pass reads the whole journal. */
   private static final int PASSES_MAX = 32;
 
@@ -30,7 +30,7 @@ final class ReplayPasses {
    * @param memoryBytes that can cache files
    * @return at least one group
    */
-  static List<BitSet> of(Map<Integer, ? extends SegmentStore> stores, long memoryBytes) {
+  public static List<BitSet> of(Map<Integer, ? extends SegmentStore> stores, long memoryBytes) {
     long total = stores.values().stream().mapToLong(SegmentStore::usedBytes).sum();
     long dirtyBytes = Math.max(memoryBytes / MEMORY_TO_DIRTY, total / PASSES_FOR_DIRTY_MAX + 1);
     long cachedBytes = Math.max(memoryBytes / MEMORY_TO_CACHED, total / PASSES_MAX + 1);

@@ -1,12 +1,12 @@
-package io.starling.node.disk;
+package io.starling.node.replay;
 
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
-import io.starling.storage.journal.FileJournal.Selection;
 import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.RecordedChanges;
+import io.starling.storage.journal.RecordedChanges.Selection;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.journal.Sweeps;
@@ -140,7 +140,7 @@ public final class JournalReplay {
   }
 
   /** Whether a segment has records to apply. */
-  boolean replays(int segment) {
+  public boolean replays(int segment) {
     return countOf(segment) > 0;
   }
 }

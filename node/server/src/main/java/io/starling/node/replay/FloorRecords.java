@@ -1,4 +1,4 @@
-package io.starling.node.disk;
+package io.starling.node.replay;
 
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
