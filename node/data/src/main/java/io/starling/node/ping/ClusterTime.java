@@ -203,7 +203,7 @@ public final class ClusterTime {
     }
     Choice before = choice;
     long used = before == null ? own : before.offsetMillis - driftMillis;
-    List<Reading> group = bestGroup(candidates(stepped, used, now), now);
+    List<Reading> group = chosenGroup(candidates(stepped, used, now), now);
     if (group.isEmpty()) {
       follow(earliestInUse(used, now), now);
       return;
@@ -267,6 +267,22 @@ public final class ClusterTime {
   private int quorum() {
     Distrust known = distrust;
     return known == null ? quorum : Math.max(quorum, known.quorum());
+  }
+
+  /**
+   * Only this node knows the votes of absent ones. Once it distrusts its clock, it cannot win a
+   * trusted peer over with them, so it takes that peer's time if it is the earlier.
+   */
+  private List<Reading> chosenGroup(List<Reading> sorted, Now now) {
+    List<Reading> best = bestGroup(sorted, now);
+    if (distrust == null || best.stream().anyMatch(each -> each.isPresent(now))) {
+      return best;
+    }
+    List<Reading> present =
+        bestGroup(sorted.stream().filter(each -> each.isPresent(now)).toList(), now);
+    return !present.isEmpty() && present.getFirst().offsetMillis < best.getFirst().offsetMillis
+        ? present
+        : best;
   }
 
   /** Of equally good groups, the earliest. */

@@ -50,6 +50,16 @@ final class ClusterTimeTest {
   }
 
   @Test
+  void aDistrustedNodeTakesTheEarlierTimeOfATrustedPeerOverThatOfAbsentOnes() {
+    Node distrusted = new Node(HOUR);
+    meet(distrusted, new Node(0), new Node(0));
+    trueMillis += 10_000;
+    Node newcomer = new Node(-HOUR);
+    meet(distrusted, newcomer);
+    assertEquals(newcomer.error(), distrusted.error());
+  }
+
+  @Test
   void aSmallOffsetIsLeftAloneAndALargeOneUntilItIsSmall() {
     Node[] all = {new Node(900), new Node(0), new Node(0)};
     meet(all);
