@@ -559,7 +559,16 @@
             <excludes>
               <!-- Disk, network, threads and the command line. -->
               <exclude>io/starling/storage/chronicle/**</exclude>
-              <exclude>io/starling/storage/directory/**</exclude>
+              <exclude>io/starling/storage/directory/AccessCheck*</exclude>
+              <exclude>io/starling/storage/directory/Ballast*</exclude>
+              <exclude>io/starling/storage/directory/BootId*</exclude>
+              <exclude>io/starling/storage/directory/DataDirectory*</exclude>
+              <exclude>io/starling/storage/directory/Directory*</exclude>
+              <exclude>io/starling/storage/directory/DurableFiles*</exclude>
+              <exclude>io/starling/storage/directory/FileErrors*</exclude>
+              <exclude>io/starling/storage/directory/Identity*</exclude>
+              <exclude>io/starling/storage/directory/Preallocation*</exclude>
+              <exclude>io/starling/storage/directory/SharedMemoryId*</exclude>
               <exclude>io/starling/storage/journal/JournalFile*</exclude>
               <exclude>io/starling/storage/journal/JournalTail*</exclude>
               <exclude>io/starling/storage/journal/FileJournal*</exclude>

@@ -1,9 +1,9 @@
 package io.starling.storage.chronicle;
 
 import io.starling.storage.chronicle.StoreOpener.Opened;
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Key;
 import io.starling.storage.segment.LossListener;
-import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.SegmentTasks;
 import io.starling.storage.segment.StoreExtent;

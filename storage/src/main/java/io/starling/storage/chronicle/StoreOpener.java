@@ -1,10 +1,10 @@
 package io.starling.storage.chronicle;
 
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.DamagedFileException;
 import io.starling.storage.mapfile.FileHead;
 import io.starling.storage.segment.LossListener;
-import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

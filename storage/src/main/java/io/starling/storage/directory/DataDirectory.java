@@ -2,7 +2,6 @@ package io.starling.storage.directory;
 
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
-import io.starling.storage.segment.PreviousStop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

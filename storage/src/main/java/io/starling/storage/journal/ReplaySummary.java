@@ -1,6 +1,6 @@
 package io.starling.storage.journal;
 
-import io.starling.storage.segment.PreviousStop;
+import io.starling.storage.directory.PreviousStop;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,12 +2,12 @@ package io.starling.storage.bench;
 
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.SegmentLayout;
-import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.SegmentStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.record.EntryRecord;
 import io.starling.storage.record.Lookup;
-import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.SegmentStore;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.storage.segment.PreviousStop;
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -12,7 +13,6 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.record.EntryRecord;
 import io.starling.storage.record.Lookup;
-import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreExtent;
 import java.io.File;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.chronicle.StoreOpening.Intact;
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -12,7 +13,6 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.record.Lookup;
 import io.starling.storage.segment.HeapSegmentStore;
-import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.SegmentStore;
 import java.nio.file.Path;
 import java.util.List;

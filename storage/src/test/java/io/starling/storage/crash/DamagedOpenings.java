@@ -1,10 +1,10 @@
 package io.starling.storage.crash;
 
 import io.starling.storage.chronicle.StoreOpening;
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.journal.ReplaySummary;
-import io.starling.storage.segment.PreviousStop;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -2,6 +2,7 @@ package io.starling.storage.crash;
 
 import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.chronicle.StoreOpening;
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
@@ -17,7 +18,6 @@ import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.journal.Sweeps;
 import io.starling.storage.segment.DamagedEntryException;
-import io.starling.storage.segment.PreviousStop;
 import io.starling.storage.segment.SegmentStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,9 +2,9 @@ package io.starling.storage.crash;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
-import io.starling.storage.segment.PreviousStop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

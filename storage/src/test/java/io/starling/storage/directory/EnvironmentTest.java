@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.id.NodeId;
-import io.starling.storage.segment.PreviousStop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

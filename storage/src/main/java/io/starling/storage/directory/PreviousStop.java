@@ -1,4 +1,4 @@
-package io.starling.storage.segment;
+package io.starling.storage.directory;
 
 /** How the last process that had a data directory ended. */
 public enum PreviousStop {
