@@ -10,7 +10,8 @@ import java.util.Map;
  *
  * @param witnessed the latest known lineage of each peer, the least recently changed first
  * @param repairing whether it may have taken part in segments or epochs that it has no record of
- * @param storedAtMillis in Unix time; 0 from release 0.4.0
+ * @param storedAtMillis when it was last stored after all segments had opened, in Unix time; 0 from
+ *     release 0.4.0
  */
 public record LineageRecord(
     Lineage own, Map<NodeId, Lineage> witnessed, boolean repairing, long storedAtMillis) {

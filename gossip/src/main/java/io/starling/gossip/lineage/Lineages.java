@@ -64,6 +64,9 @@ public final class Lineages implements LineageGate {
 
     long wallMillis();
 
+    /** Whether this process has seen a primary at work in each segment that it is a member of. */
+    boolean hasSeenAllPrimaries();
+
     /** Gossip has told the node of all segments and epochs that it had forgotten. */
     void repaired();
   }
@@ -95,6 +98,7 @@ public final class Lineages implements LineageGate {
   private int gossipTicks;
   private int repairTicks;
   private boolean suspectsTwin;
+  private long storedAtMillis;
   private int rivalTicks;
   private int joinedTicks;
   private boolean restored;
@@ -127,6 +131,7 @@ public final class Lineages implements LineageGate {
     this.witnessed = new WitnessedLineages(self, stored.witnessed(), output::isConnected);
     this.formerPeers = new TreeSet<>(stored.witnessed().keySet());
     this.repairing = stored.repairing();
+    this.storedAtMillis = stored.storedAtMillis();
     this.phase = inquires ? Phase.INQUIRING : Phase.UNJOINED;
   }
 
@@ -357,10 +362,14 @@ public final class Lineages implements LineageGate {
   }
 
   private void store(Lineage next) {
+    // Until then, the next process must skip as many epochs as this one would.
+    if (output.hasSeenAllPrimaries()) {
+      storedAtMillis = output.wallMillis();
+    }
     storing = true;
     changed = false;
     output.store(
-        new LineageRecord(next, witnessed.takeForStoring(), repairing, output.wallMillis()),
+        new LineageRecord(next, witnessed.takeForStoring(), repairing, storedAtMillis),
         () -> stored(next));
   }
 

@@ -350,6 +350,11 @@ final class LineagesTest implements Lineages.Output {
   }
 
   @Override
+  public boolean hasSeenAllPrimaries() {
+    return true;
+  }
+
+  @Override
   public long wallMillis() {
     return wallMillis;
   }

@@ -134,6 +134,11 @@ public final class Cluster implements Post {
   }
 
   @Override
+  public long wellSinceNanos(Machine from, Machine to) {
+    return network.wellSinceNanos(from.index(), to.index());
+  }
+
+  @Override
   public void hungUp(NodeId node) {
     for (Machine machine : machines) {
       NodeProcess process = machine.process();

@@ -8,6 +8,7 @@ import io.starling.gossip.lineage.LineageGate.Twin;
 import io.starling.gossip.lineage.LineageRecord;
 import io.starling.gossip.lineage.LineageTable;
 import io.starling.gossip.lineage.Lineages;
+import io.starling.node.replication.Replica;
 import io.starling.storage.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ final class NodeLineage implements Lineages.Output {
   private final @Nullable NodeLineage[] connections;
 
   private long changeCount;
+  private long tickedAtNanos;
 
   NodeLineage(Machine machine, SimulationContext context, NodeProcess process, long runId) {
     this.node = machine.id();
@@ -134,9 +136,22 @@ final class NodeLineage implements Lineages.Output {
     if (lineages.isInquiring()) {
       inquire();
     }
+    repeatTables();
     long count = machine.disk().changeCount();
     lineages.tick(count != changeCount, process.control().members().size() > 1);
     changeCount = count;
+  }
+
+  /** A real link loses messages only with its connection, and a new one begins with the table. */
+  private void repeatTables() {
+    for (NodeLineage peer : connections) {
+      long wellSince =
+          peer == null ? Long.MAX_VALUE : context.post().wellSinceNanos(machine, peer.machine);
+      if (peer != null && wellSince != Long.MAX_VALUE && wellSince >= tickedAtNanos) {
+        connectTo(peer);
+      }
+    }
+    tickedAtNanos = context.queue().nowNanos();
   }
 
   void receive(NodeId from, LineageTable table) {
@@ -175,6 +190,11 @@ final class NodeLineage implements Lineages.Output {
   @Override
   public long wallMillis() {
     return process.now().wallMillis();
+  }
+
+  @Override
+  public boolean hasSeenAllPrimaries() {
+    return process.shard().replicas().stream().noneMatch(Replica::awaitsFirstPrimary);
   }
 
   private void disown(boolean restored, Runnable then) {

@@ -20,6 +20,9 @@ interface Post {
   /** Whether the link between two machines works both ways. */
   boolean reaches(Machine one, Machine other);
 
+  /** Since when a link has delivered all messages; {@link Long#MAX_VALUE} if it does not. */
+  long wellSinceNanos(Machine from, Machine to);
+
   /** A process has died, and its connections have ended. */
   void hungUp(NodeId node);
 

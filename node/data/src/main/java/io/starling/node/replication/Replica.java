@@ -349,6 +349,11 @@ public final class Replica implements SegmentLocks.RequestServer {
     return chain.isWedged();
   }
 
+  /** Whether this member would still skip epochs in a failover ({@link FailoverEpochs}). */
+  public boolean awaitsFirstPrimary() {
+    return isMember() && !state.failover().mayLead(configuration());
+  }
+
   public boolean isRecallingVotes() {
     return chain.isRecalling();
   }

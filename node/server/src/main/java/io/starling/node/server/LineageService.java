@@ -15,12 +15,15 @@ import io.starling.gossip.transport.PeerListener;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.controlloop.PeerMessages;
 import io.starling.node.disk.DataDisk;
+import io.starling.node.replication.Replica;
 import io.starling.node.server.catalog.ReplicatedCatalog;
 import io.starling.node.shard.Shard;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +53,7 @@ final class LineageService implements Lineages.Output {
   private final LineageRecord stored;
   private final ClusterEntry entry;
   private final Lineages lineages;
+  private final Set<Shard> withAllPrimaries = ConcurrentHashMap.newKeySet();
   private long changeCount;
   private boolean wasRestored;
   private long tickedAtNanos = System.nanoTime();
@@ -158,6 +162,9 @@ final class LineageService implements Lineages.Output {
       Thread.currentThread().interrupt();
     }
     tickedAtNanos = System.nanoTime();
+    if (!hasSeenAllPrimaries()) {
+      lookForPrimaries();
+    }
     advance(probesDisk);
     boolean isRestored = recentRestore().isPresent();
     if (isRestored && !wasRestored) {
@@ -233,6 +240,20 @@ final class LineageService implements Lineages.Output {
   @Override
   public long wallMillis() {
     return parts.clock().now().wallMillis();
+  }
+
+  @Override
+  public boolean hasSeenAllPrimaries() {
+    return withAllPrimaries.size() == parts.loops().all().size();
+  }
+
+  private void lookForPrimaries() {
+    inEachShard(
+        shard -> {
+          if (shard.replicas().stream().noneMatch(Replica::awaitsFirstPrimary)) {
+            withAllPrimaries.add(shard);
+          }
+        });
   }
 
   private void disown(boolean restored, Runnable then) {
