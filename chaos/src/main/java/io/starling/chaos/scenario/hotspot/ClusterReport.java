@@ -24,7 +24,7 @@ public record ClusterReport(
     List<PhaseReport> phases,
     long acknowledgedWrites,
     int lostKeys) {
-  /** The seconds of a control that may go the other way, as it begins or by noise. */
+  /** The seconds in ten of a control that may go the other way, as it begins or by noise. */
   private static final int EXCEPTIONS_MAX = 2;
 
   public ClusterReport {
@@ -41,8 +41,17 @@ public record ClusterReport(
     if (even.slowSeconds() > EXCEPTIONS_MAX) {
       reasons.add(even.phase() + ": the evenly spread load was slow; lower --overload or --cores");
     }
-    if (off.seconds() - off.slowSeconds() > EXCEPTIONS_MAX) {
+    if (off.seconds() - off.slowSeconds() > EXCEPTIONS_MAX * off.seconds() / Controls.SECONDS) {
       reasons.add(off.phase() + ": the hot spot was not slow without moves; raise --overload");
+    }
+    for (PhaseReport phase : phases) {
+      // Its segments are not those of the control, so its nodes may have been able to serve it.
+      if (phase.phase().startsWith(Phase.COPYING + "-")
+          && phase.moved().copies() == 0
+          && phase.slowSeconds() <= EXCEPTIONS_MAX) {
+        reasons.add(
+            phase.phase() + ": the hot spot was not slow though no copy moved; raise --overload");
+      }
     }
     for (PhaseReport phase : all()) {
       if (!new Timeline(phase.timeline()).clientKeptUp()) {
@@ -50,6 +59,17 @@ public record ClusterReport(
       }
     }
     return reasons;
+  }
+
+  /** The failed requests of each phase that lasted as long as the control, beside the control's. */
+  List<String> comparisons() {
+    return phases.stream()
+        .filter(phase -> phase.seconds() == off.seconds())
+        .map(
+            phase ->
+                "%s: %,d requests failed in %d s, and %,d with moves off."
+                    .formatted(phase.phase(), phase.failed(), phase.seconds(), off.failed()))
+        .toList();
   }
 
   List<String> failures() {

@@ -25,6 +25,10 @@ final class HotSpotCluster {
 
   private static final double SHARE_MIN = 0.5;
 
+  /** A new node begins its first round after three minutes, and a round takes up to 64 s. */
+  private static final Duration FIRST_FORECASTS = Duration.ofSeconds(180 + 64);
+
+  private final long readyNanos = System.nanoTime();
   private final QuotaCluster nodes;
   private final PipelinedClient client;
   private final Settings settings;
@@ -136,20 +140,37 @@ final class HotSpotCluster {
     act(paused ? "cluster/pause-moves" : "cluster/resume-moves", Map.of());
   }
 
+  /** Until the nodes have forecast all their segments once; 0 if they have. */
+  int secondsUntilForecasts() {
+    return (int)
+        Math.max(0, FIRST_FORECASTS.minusNanos(System.nanoTime() - readyNanos).toSeconds());
+  }
+
   /** An event has one range of slots, so each segment gets its own. */
-  void announce(List<SegmentReport> segments, Instant from, Instant to, double factor)
-      throws IOException {
-    for (SegmentReport segment : segments) {
-      act(
-          "event-add",
-          Map.of(
-              "name", "hot-spot-" + segment.segment(),
-              "from", Long.toString(from.toEpochMilli()),
-              "to", Long.toString(to.toEpochMilli()),
-              "factor", Double.toString(factor),
-              "first-slot", Integer.toString(segment.firstSlot()),
-              "last-slot", Integer.toString(segment.lastSlot())));
-    }
+  PhasePlayer.Warning events(List<SegmentReport> segments, double factor, int seconds) {
+    return start -> {
+      for (SegmentReport segment : segments) {
+        act(
+            "event-add",
+            Map.of(
+                "name", "hot-spot-" + segment.segment(),
+                "from", Long.toString(start.toEpochMilli()),
+                "to", Long.toString(start.plusSeconds(seconds).toEpochMilli()),
+                "factor", Double.toString(factor),
+                "first-slot", Integer.toString(segment.firstSlot()),
+                "last-slot", Integer.toString(segment.lastSlot())));
+      }
+    };
+  }
+
+  /** Imports a history in which the hot spot is an {@link HourlyJob}. */
+  PhasePlayer.Warning history(List<SegmentReport> segments, HotSpotRates rates) {
+    int slots = Placement.slots(segments).cardinality();
+    return start -> {
+      HourlyJob job =
+          new HourlyJob(start, rates.baseOf(slots) / segments.size(), rates.factorOf(slots));
+      nodes.importHistory(job.log(segments, Instant.now()));
+    };
   }
 
   private void act(String action, Map<String, String> parameters) throws IOException {

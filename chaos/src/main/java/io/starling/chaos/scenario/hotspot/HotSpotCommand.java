@@ -27,10 +27,11 @@ import picocli.CommandLine.Option;
     header = "Measure how soon balancing relieves an overloaded node.",
     description = {
       "%nRuns nodes with default settings and cgroup CPU quotas (requires root), measures what"
-          + " they can serve, and overloads some of them. All phases take about ten minutes.",
+          + " they can serve, and overloads some of them. The default phases take about ten minutes.",
       "%nPhases: off (moves are paused), reacting (no warning), announced (an event, 15 s ahead),"
           + " learned (an hourly job in imported history), copying (writes that only moving"
-          + " copies can spread).",
+          + " copies can spread), copying-announced and copying-learned (the same writes, with"
+          + " either warning).",
       "%nA run is valid if the hot spot is slow with moves off, and the same rate on all nodes is"
           + " not. Exits with 0 only if it is valid, every hot spot was relieved, and no"
           + " acknowledged write was lost."
@@ -43,8 +44,8 @@ public final class HotSpotCommand extends ScenarioCommand {
       names = "--phase",
       paramLabel = "NAME",
       split = ",",
-      description = "Any of ${COMPLETION-CANDIDATES}. Default: all.")
-  private List<Phase> phases = List.of(Phase.values());
+      description = "Any of ${COMPLETION-CANDIDATES}. Default: all but the last two.")
+  private List<Phase> phases = List.copyOf(EnumSet.range(Phase.OFF, Phase.COPYING));
 
   @Option(
       names = "--cores",
@@ -54,7 +55,7 @@ public final class HotSpotCommand extends ScenarioCommand {
               + RoleRun.CORES
               + ", and "
               + CopyRun.CORES
-              + " in the phase copying.")
+              + " in the copying phases.")
   private @Nullable Double cores;
 
   @Option(
@@ -65,14 +66,29 @@ public final class HotSpotCommand extends ScenarioCommand {
               + RoleRun.OVERLOAD
               + ", and "
               + CopyRun.OVERLOAD
-              + " in the phase copying.")
+              + " in the copying phases.")
   private @Nullable Double overload;
 
   @Option(
       names = "--segment-size",
       paramLabel = "MB",
-      description = "Data of each hot segment in the phase copying. Default: ${DEFAULT-VALUE}.")
+      description = "Data of each hot segment in the copying phases. Default: ${DEFAULT-VALUE}.")
   private int segmentMegabytes = 16;
+
+  @Option(
+      names = "--lead",
+      paramLabel = "SECONDS",
+      description =
+          "Time from the warning to the hot spot in copying-announced and copying-learned, 10 to"
+              + " 1800. Default: ${DEFAULT-VALUE}.")
+  private int leadSeconds = 120;
+
+  @Option(
+      names = "--long-control",
+      description =
+          "Run the control copying-off for the 60 s of the phase copying, and compare their failed"
+              + " requests.")
+  private boolean longControl;
 
   @Option(
       names = "--csv",
@@ -100,6 +116,14 @@ public final class HotSpotCommand extends ScenarioCommand {
     require(
         segmentMegabytes >= 1 && segmentMegabytes <= 500, "--segment-size must be from 1 to 500");
     require(!phases.isEmpty(), "--phase needs at least one name");
+    require(leadSeconds >= 10 && leadSeconds <= 1_800, "--lead must be from 10 to 1800");
+    require(
+        !spec.commandLine().getParseResult().hasMatchedOption("--lead")
+            || phases.contains(Phase.COPYING_ANNOUNCED)
+            || phases.contains(Phase.COPYING_LEARNED),
+        "--lead needs the phase copying-announced or copying-learned");
+    require(
+        !longControl || phases.contains(Phase.COPYING), "--long-control needs the phase copying");
     QuotaCluster.requireQuotas();
     // A path that cannot be written must not cost a whole run.
     write(csv, "");
@@ -119,15 +143,19 @@ public final class HotSpotCommand extends ScenarioCommand {
   private HotSpotReport runAll(Path directory) throws IOException, InterruptedException {
     Set<Phase> chosen = EnumSet.copyOf(phases);
     List<ClusterReport> clusters = new ArrayList<>();
-    if (!chosen.equals(EnumSet.of(Phase.COPYING))) {
+    if (!chosen.stream().allMatch(Phase::needsCopies)) {
       Run roles = cluster -> new RoleRun(cluster).run(chosen);
       var settings = settings(RoleRun.NODES, RoleRun.CORES, RoleRun.OVERLOAD, OpenLoop.INTERVAL);
       clusters.add(run(directory.resolve("roles"), RoleRun.NODES, settings, roles));
     }
-    if (chosen.contains(Phase.COPYING)) {
-      Run copies = cluster -> new CopyRun(cluster, segmentMegabytes).run();
+    List<Phase> copying = chosen.stream().filter(Phase::needsCopies).toList();
+    for (int played = 0; played < copying.size(); played += clusters.getLast().phases().size()) {
+      List<Phase> left = copying.subList(played, copying.size());
+      var own = new CopyRun.Settings(segmentMegabytes, leadSeconds, longControl && played == 0);
+      Run copies = cluster -> new CopyRun(cluster, own).run(left);
       var settings = settings(CopyRun.NODES, CopyRun.CORES, CopyRun.OVERLOAD, CopyRun.INTERVAL);
-      clusters.add(run(directory.resolve("copies"), CopyRun.NODES, settings, copies));
+      Path data = directory.resolve(played == 0 ? "copies" : left.getFirst().toString());
+      clusters.add(run(data, CopyRun.NODES, settings, copies));
     }
     return HotSpotReport.of(clusters);
   }

@@ -16,6 +16,9 @@ public record HotSpotRates(int capacity, int base, int hot, int writePercent) {
   /** Writes to all keys are not batched: at the usual share they would take a third of a quota. */
   private static final double BASE_SHARE_OF_WRITES = 0.005;
 
+  /** Just below the most that an event may have. */
+  private static final double FACTOR_MAX = 999;
+
   /**
    * @param overload the hot rate as a multiple of the capacity
    */
@@ -32,12 +35,17 @@ public record HotSpotRates(int capacity, int base, int hot, int writePercent) {
   }
 
   Traffic withHotSpot(int[] hotKeys, int keyCount) {
+    return with(hot, hotKeys, keyCount);
+  }
+
+  /** The base load, and a further rate on some keys. */
+  Traffic with(int further, int[] keys, int keyCount) {
     return new Traffic(
-        second -> base + hot,
+        second -> base + further,
         writePercent / 100.0,
         random ->
-            random.nextInt(base + hot) < hot
-                ? hotKeys[random.nextInt(hotKeys.length)]
+            random.nextInt(base + further) < further
+                ? keys[random.nextInt(keys.length)]
                 : random.nextInt(keyCount));
   }
 
@@ -48,6 +56,16 @@ public record HotSpotRates(int capacity, int base, int hot, int writePercent) {
 
   /** By how much a hot spot of that many slots multiplies their load. */
   double factorOf(int slots) {
-    return 1 + hot / baseOf(slots);
+    return factorOf(slots, 0);
+  }
+
+  /** The same if they had a further rate before it. */
+  double factorOf(int slots, int further) {
+    return (baseOf(slots) + hot) / (baseOf(slots) + further);
+  }
+
+  /** The further rate that these slots need beforehand for an event to state their true factor. */
+  int furtherForEvent(int slots) {
+    return (int) Math.max(0, Math.ceil((baseOf(slots) + hot) / FACTOR_MAX - baseOf(slots)));
   }
 }

@@ -47,6 +47,7 @@ public record HotSpotReport(List<String> invalid, List<ClusterReport> clusters) 
         "Slow: p99 over %d ms. Relief: the start of %d seconds in a row that are not slow."
             .formatted(SecondReport.SLOW_MILLIS, Timeline.RELIEF_SECONDS));
     clusters.forEach(cluster -> lines.add(describe(cluster)));
+    clusters.forEach(cluster -> lines.addAll(cluster.comparisons()));
     lines.addAll(invalid);
     clusters.forEach(cluster -> lines.addAll(cluster.failures()));
     lines.add(result());

@@ -13,7 +13,15 @@ enum Phase {
   /** Imported history shows that it comes every hour. */
   LEARNED,
   /** Writes overload all three members of the segments, so that passing roles cannot help. */
-  COPYING;
+  COPYING,
+  /** The hot spot of {@link #COPYING}, announced by events. */
+  COPYING_ANNOUNCED,
+  /** The same in imported history. It is last, since its forecast outlasts it. */
+  COPYING_LEARNED;
+
+  boolean needsCopies() {
+    return compareTo(COPYING) >= 0;
+  }
 
   @Override
   public String toString() {

@@ -46,8 +46,19 @@ final class PhasePlayer implements AutoCloseable {
   }
 
   void resumeMoves() throws IOException, InterruptedException {
-    load.sleepUntil(load.nextSecond() + RECOVERY_SECONDS);
+    rest(RECOVERY_SECONDS);
     cluster.pauseMoves(false);
+  }
+
+  /** Adds a rate on some segments to the base load, until the next hot spot. */
+  void add(int perSecond, List<SegmentReport> segments) throws IOException {
+    Traffic traffic = rates.with(perSecond, cluster.keysOf(segments), keyCount);
+    load.schedule(load.nextSecond(), traffic);
+  }
+
+  /** Keeps the base load on for that long. */
+  void rest(int seconds) throws InterruptedException {
+    load.sleepUntil(load.nextSecond() + seconds);
   }
 
   PhaseReport play(String name, List<SegmentReport> segments, Timing timing)

@@ -68,6 +68,29 @@ record Placement(List<SegmentReport> segments) {
         .orElse(List.of());
   }
 
+  /**
+   * That many sets like {@link #sharedEvenly}, which have no segment in common. They are equally
+   * large, because the rate that nodes can serve depends on the number of segments.
+   */
+  List<List<SegmentReport>> sharedEvenly(int sets, int perMemberMax) {
+    for (int perMember = perMemberMax; ; perMember--) {
+      List<List<SegmentReport>> chosen = new ArrayList<>();
+      Placement left = this;
+      while (chosen.size() < sets) {
+        chosen.add(left.sharedEvenly(perMember));
+        left = left.without(chosen.getLast());
+      }
+      // With none for each member, all sets are empty.
+      if (chosen.getLast().size() == chosen.getFirst().size()) {
+        return chosen;
+      }
+    }
+  }
+
+  Placement without(List<SegmentReport> others) {
+    return new Placement(segments.stream().filter(each -> !others.contains(each)).toList());
+  }
+
   private static List<SegmentReport> equallyLed(List<SegmentReport> group, int perMemberMax) {
     List<List<SegmentReport>> byPrimary =
         group.getFirst().members().stream()

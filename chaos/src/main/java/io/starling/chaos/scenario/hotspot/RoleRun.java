@@ -4,8 +4,6 @@ import io.starling.chaos.harness.traffic.VersionedKeys;
 import io.starling.chaos.scenario.hotspot.PhasePlayer.Timing;
 import io.starling.node.admin.SegmentReport;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,11 +27,7 @@ final class RoleRun {
   /** A node fits three segments a second, so a round over its 192 copies takes 64 s. */
   private static final int LEARNED_LEAD_SECONDS = 75;
 
-  /** A new node begins its first round after three minutes. */
-  private static final Duration FIRST_FORECASTS = Duration.ofSeconds(180 + 64);
-
   private final HotSpotCluster cluster;
-  private final long readyNanos = System.nanoTime();
 
   RoleRun(HotSpotCluster cluster) {
     this.cluster = cluster;
@@ -45,7 +39,10 @@ final class RoleRun {
     List<String> nodes =
         initial.segments().stream().map(SegmentReport::primary).distinct().toList();
     List<SegmentReport> control = initial.ledBy(nodes.getFirst(), HOT_SEGMENTS, initial);
-    Controls controls = Controls.play(cluster, "", control, initial.segments(), WRITE_PERCENT);
+    Controls controls =
+        Controls.play(
+            cluster,
+            new Controls.Plan("", control, initial.segments(), WRITE_PERCENT, Controls.SECONDS));
     HotSpotRates rates = controls.rates();
     List<PhaseReport> phases = new ArrayList<>();
     try (PhasePlayer player = new PhasePlayer(cluster, rates)) {
@@ -71,29 +68,20 @@ final class RoleRun {
   }
 
   private Timing timing(Phase phase, List<SegmentReport> segments, HotSpotRates rates) {
-    int slots = Placement.slots(segments).cardinality();
-    double factor = rates.factorOf(slots);
+    double factor = rates.factorOf(Placement.slots(segments).cardinality());
     return switch (phase) {
       case ANNOUNCED ->
           new Timing(
               ANNOUNCED_LEAD_SECONDS,
               FORESEEN_SECONDS,
-              start ->
-                  cluster.announce(segments, start, start.plusSeconds(FORESEEN_SECONDS), factor));
+              cluster.events(segments, factor, FORESEEN_SECONDS));
       case LEARNED ->
           new Timing(
-              learnedLeadSeconds(),
+              Math.max(LEARNED_LEAD_SECONDS, cluster.secondsUntilForecasts()),
               FORESEEN_SECONDS,
-              start -> {
-                HourlyJob job = new HourlyJob(start, rates.baseOf(slots) / segments.size(), factor);
-                cluster.nodes().importHistory(job.log(segments, Instant.now()));
-              });
-      case OFF, REACTING, COPYING -> Timing.unannounced(REACTING_SECONDS);
+              cluster.history(segments, rates));
+      case OFF, REACTING, COPYING, COPYING_ANNOUNCED, COPYING_LEARNED ->
+          Timing.unannounced(REACTING_SECONDS);
     };
-  }
-
-  private int learnedLeadSeconds() {
-    Duration left = FIRST_FORECASTS.minusNanos(System.nanoTime() - readyNanos);
-    return (int) Math.max(LEARNED_LEAD_SECONDS, left.toSeconds());
   }
 }

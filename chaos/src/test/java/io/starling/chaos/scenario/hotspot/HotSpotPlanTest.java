@@ -57,6 +57,17 @@ class HotSpotPlanTest {
   }
 
   @Test
+  void severalHotSpotsForCopyingAreEquallyLargeAndShareNoSegment() {
+    Placement placement = placement("ab", "ab", "ba", "ba", "cd", "dc", "ce");
+
+    assertEquals(List.of(0, 1, 2, 3), numbers(placement.sharedEvenly(1, 7).getFirst()));
+    assertEquals(
+        List.of(List.of(0, 2), List.of(1, 3), List.of(4, 5)),
+        placement.sharedEvenly(3, 7).stream().map(HotSpotPlanTest::numbers).toList());
+    assertTrue(placement.sharedEvenly(4, 7).stream().allMatch(List::isEmpty));
+  }
+
+  @Test
   void theControlOfCopyingUsesAllNodes() {
     Placement placement = placement("ab", "ab", "ba", "bc", "cd", "cd", "da");
     assertEquals(List.of(0, 4), numbers(placement.spreadOverAllNodes(2)));
@@ -91,6 +102,17 @@ class HotSpotPlanTest {
         rates.factorOf(quarter),
         share * traffic.perSecond().applyAsDouble(0) / rates.baseOf(quarter),
         0.5);
+  }
+
+  @Test
+  void aHotSpotOfWritesNeedsMoreLoadBeforehandToBeAnnounced() {
+    HotSpotRates rates = HotSpotRates.of(100_000, 1, 90);
+    int slots = HashSlot.COUNT / 20;
+
+    assertTrue(rates.factorOf(slots) > 1_000);
+    assertEquals(76, rates.furtherForEvent(slots));
+    assertEquals(990, rates.factorOf(slots, 76), 1);
+    assertEquals(0, rates.furtherForEvent(HashSlot.COUNT / 2));
   }
 
   @Test

@@ -36,6 +36,22 @@ class HotSpotReportTest {
         Collections.nCopies(10, second));
   }
 
+  private static PhaseReport named(String name, int seconds, int slowSeconds, int copies) {
+    return new PhaseReport(
+        name,
+        seconds,
+        slowSeconds,
+        0,
+        1,
+        2,
+        900,
+        1_000L * slowSeconds,
+        Map.of(),
+        new PhaseReport.Lead(3, 0, 0),
+        new PhaseReport.Moved(0, copies, 0),
+        List.of());
+  }
+
   private static HotSpotReport report(
       PhaseReport even, PhaseReport off, PhaseReport moving, int lost) {
     HotSpotRates rates = HotSpotRates.of(1_000, 1.25, 10);
@@ -54,6 +70,25 @@ class HotSpotReportTest {
       assertTrue(invalid.text().endsWith("\nINVALID"), invalid::text);
       assertFalse(invalid.held());
     }
+  }
+
+  @Test
+  void aForeseenHotSpotOfWritesThatNeededNoCopyProvesNothing() {
+    assertEquals("INVALID", report(EVEN, OFF, named("copying-learned", 30, 2, 0), 0).result());
+    assertEquals("PASSED", report(EVEN, OFF, named("copying-learned", 30, 2, 1), 0).result());
+    assertEquals("PASSED", report(EVEN, OFF, named("learned", 20, 0, 0), 0).result());
+  }
+
+  @Test
+  void aLongControlIsComparedWithThePhaseOfItsLength() {
+    PhaseReport copying = named("copying", 60, 5, 9);
+    HotSpotReport report = report(EVEN, named("copying-off", 60, 48, 0), copying, 0);
+
+    assertTrue(
+        report.text().endsWith("5,000 requests failed in 60 s, and 48,000 with moves off.\nPASSED"),
+        report::text);
+    assertEquals("INVALID", report(EVEN, named("copying-off", 60, 47, 0), copying, 0).result());
+    assertFalse(report(EVEN, OFF, copying, 0).text().contains("with moves off"));
   }
 
   @Test
