@@ -295,7 +295,7 @@ public final class ClusterOptions {
   }
 
   /** A word of the command line. */
-  static final class PortWord implements ITypeConverter<ClientPort> {
+  public static final class PortWord implements ITypeConverter<ClientPort> {
     @Override
     public ClientPort convert(String word) {
       return switch (word) {

@@ -248,7 +248,7 @@ public final class Operator {
 
   /** The same, but it waits as long as the command line would, and fails without an answer. */
   public static double requireMetric(ServerProcess node, String name) throws IOException {
-    double value = valueOf(name, client(node).get("/metrics"));
+    double value = valueOf(name, client(node).get("/metrics?name[]=" + name));
     if (value < 0) {
       throw new IOException(node.server().name() + " does not report " + name);
     }

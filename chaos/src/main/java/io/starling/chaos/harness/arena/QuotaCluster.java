@@ -17,8 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Nodes on loopback, each in a cgroup with a CPU quota from its start. Needs root. */
@@ -33,6 +35,7 @@ public final class QuotaCluster implements AutoCloseable {
   private final ClusterUnderTest cluster;
   private final List<ProcessorLimit> quotas = new ArrayList<>();
   private final long[] sampledCpuMillis;
+  private final long[] shippedBytes;
   private long sampledNanos = System.nanoTime();
   private double quotaCores = SETUP_CORES;
 
@@ -48,6 +51,7 @@ public final class QuotaCluster implements AutoCloseable {
     nodes = StarlingNode.servers(program, Collections.nCopies(count, "127.0.0.1"), directory);
     cluster = ClusterUnderTest.start(nodes, /* first= */ 0, null, TIMEOUT);
     sampledCpuMillis = new long[count];
+    shippedBytes = new long[count];
   }
 
   /** Fails with the reason if this process may not set CPU quotas. */
@@ -74,6 +78,39 @@ public final class QuotaCluster implements AutoCloseable {
     cluster.awaitReady(TIMEOUT);
   }
 
+  /** Starts another node within the present quota, and does not wait for it. */
+  public void launch(int node) throws IOException {
+    cluster.launch(cluster.processes().get(node));
+  }
+
+  /** Kills a node for good. */
+  public void kill(ServerProcess node) {
+    cluster.lose(List.of(node));
+  }
+
+  public Operator operator() {
+    return new Operator(cluster, /* secret= */ null);
+  }
+
+  /** As the first node sees it. */
+  public Placement placement() throws IOException {
+    return new Placement(admin().status(/* withSegments= */ true).segments());
+  }
+
+  public void pauseMoves(boolean paused) throws IOException {
+    String unused =
+        admin().act(paused ? "cluster/pause-moves" : "cluster/resume-moves", Map.of(), null);
+  }
+
+  /** The bytes that all nodes have copied for moves so far; of a killed node, as it last said. */
+  public long shippedBytes() throws IOException {
+    for (ServerProcess node : members()) {
+      shippedBytes[cluster.processes().indexOf(node)] =
+          (long) Operator.requireMetric(node, "starling_moves_shipped_bytes_total");
+    }
+    return Arrays.stream(shippedBytes).sum();
+  }
+
   public List<ServerUnderTest> nodes() {
     return nodes;
   }
@@ -94,7 +131,7 @@ public final class QuotaCluster implements AutoCloseable {
     return new AdminClient(new HostAndPort(first.host(), first.port()));
   }
 
-  /** The processes of the nodes that {@link #start} has started. */
+  /** The processes of the nodes that were started here, and not killed. */
   public List<ServerProcess> members() {
     return cluster.members();
   }
@@ -115,7 +152,9 @@ public final class QuotaCluster implements AutoCloseable {
     List<Integer> percents = new ArrayList<>();
     for (int node = 0; node < quotas.size(); node++) {
       long millis = quotas.get(node).cpuMillis();
-      percents.add((int) Math.round(100 * (millis - sampledCpuMillis[node]) / quotaMillis));
+      // The time of a process that has ended is no longer in the sum.
+      long used = Math.max(0, millis - sampledCpuMillis[node]);
+      percents.add((int) Math.round(100 * used / quotaMillis));
       sampledCpuMillis[node] = millis;
     }
     return percents;

@@ -9,6 +9,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class PipelinedClient implements AutoCloseable {
   static final long QUEUED_NANOS_MAX = 1_000_000_000;
   static final String NOT_SENT = "(not sent within 1 s)";
+  static final String NODE_DOWN = "(node down)";
 
   private static final int CONNECTIONS_PER_NODE = 4;
   static final int IN_FLIGHT_PER_NODE = CONNECTIONS_PER_NODE * Pipeline.IN_FLIGHT_MAX;
@@ -36,6 +39,7 @@ public final class PipelinedClient implements AutoCloseable {
   private final List<Node> nodes = new ArrayList<>();
   private final Node[] primaries = new Node[HashSlot.COUNT];
   private final ReplyHandler replies = new ReplyHandler();
+  private final Set<Address> abandoned = ConcurrentHashMap.newKeySet();
 
   /** Writes that wait for an earlier write of their key, during one pass over a queue. */
   private final ArrayDeque<Request> held = new ArrayDeque<>();
@@ -48,10 +52,25 @@ public final class PipelinedClient implements AutoCloseable {
    * @param seed the cluster port of any node
    */
   public PipelinedClient(Address seed, VersionedKeys keys) throws IOException {
+    this(List.of(seed), keys);
+  }
+
+  /**
+   * @param seeds share the slots evenly until they redirect, which plain ports never do
+   */
+  public PipelinedClient(List<Address> seeds, VersionedKeys keys) throws IOException {
     this.keys = keys;
     selector = Selector.open();
-    nodes.add(new Node(seed));
-    Arrays.fill(primaries, nodes.getFirst());
+    seeds.forEach(seed -> nodes.add(new Node(seed)));
+    Arrays.setAll(primaries, slot -> nodes.get(slot % nodes.size()));
+  }
+
+  /**
+   * Says that a node is gone for good, from any thread. Requests that are routed to it then fail,
+   * and the following ones ask the first seed, which must stay.
+   */
+  public void abandon(Address node) {
+    abandoned.add(node);
   }
 
   public VersionedKeys keys() {
@@ -158,12 +177,22 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     void send() throws IOException {
-      if (!queue.isEmpty()) {
+      if (!queue.isEmpty() && abandoned.contains(address)) {
+        failQueue();
+      } else if (!queue.isEmpty()) {
         connect();
         drainQueue();
       }
       for (Pipeline connection : connections) {
         connection.flush(nowNanos);
+      }
+    }
+
+    private void failQueue() {
+      Arrays.setAll(
+          primaries, slot -> primaries[slot].equals(this) ? nodes.getFirst() : primaries[slot]);
+      while (!queue.isEmpty()) {
+        end(queue.removeFirst(), NODE_DOWN);
       }
     }
 

@@ -1,5 +1,6 @@
 package io.starling.chaos.scenario.hotspot;
 
+import io.starling.chaos.harness.arena.Placement;
 import io.starling.chaos.harness.traffic.ClosedLoop;
 import io.starling.chaos.harness.traffic.PipelinedClient;
 import io.starling.chaos.harness.traffic.VersionedKeys;

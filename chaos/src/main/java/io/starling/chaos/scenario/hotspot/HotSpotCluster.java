@@ -1,8 +1,7 @@
 package io.starling.chaos.scenario.hotspot;
 
-import io.starling.chaos.harness.arena.Operator;
+import io.starling.chaos.harness.arena.Placement;
 import io.starling.chaos.harness.arena.QuotaCluster;
-import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.traffic.ClosedLoop;
 import io.starling.chaos.harness.traffic.OpenLoop;
 import io.starling.chaos.harness.traffic.PipelinedClient;
@@ -73,7 +72,7 @@ final class HotSpotCluster {
    */
   void prepare(int writePercent, int warmUpSeconds) throws IOException, InterruptedException {
     awaitSpread();
-    pauseMoves(true);
+    nodes.pauseMoves(true);
     int keys = client.keys().count();
     progress().printf("Storing %,d keys, and warming up for %d s.%n", keys, warmUpSeconds);
     ClosedLoop.fill(client);
@@ -124,20 +123,7 @@ final class HotSpotCluster {
   }
 
   Placement placement() throws IOException {
-    return new Placement(nodes.admin().status(/* withSegments= */ true).segments());
-  }
-
-  /** The bytes that all nodes have copied for moves so far. */
-  long shippedBytes() throws IOException {
-    long sum = 0;
-    for (ServerProcess node : nodes.members()) {
-      sum += (long) Operator.requireMetric(node, "starling_moves_shipped_bytes_total");
-    }
-    return sum;
-  }
-
-  void pauseMoves(boolean paused) throws IOException {
-    act(paused ? "cluster/pause-moves" : "cluster/resume-moves", Map.of());
+    return nodes.placement();
   }
 
   /** Until the nodes have forecast all their segments once; 0 if they have. */

@@ -1,5 +1,6 @@
 package io.starling.chaos.scenario.hotspot;
 
+import io.starling.chaos.harness.arena.Placement;
 import io.starling.chaos.harness.traffic.LoadScore;
 import io.starling.chaos.harness.traffic.OpenLoop;
 import io.starling.chaos.harness.traffic.Traffic;
@@ -47,7 +48,7 @@ final class PhasePlayer implements AutoCloseable {
 
   void resumeMoves() throws IOException, InterruptedException {
     rest(RECOVERY_SECONDS);
-    cluster.pauseMoves(false);
+    cluster.nodes().pauseMoves(false);
   }
 
   /** Adds a rate on some segments to the base load, until the next hot spot. */
@@ -66,7 +67,7 @@ final class PhasePlayer implements AutoCloseable {
     Traffic traffic = rates.withHotSpot(cluster.keysOf(segments), keyCount);
     cluster.progress().printf("%s: %d s, in %d s.%n", name, timing.seconds(), timing.leadSeconds());
     Placement before = cluster.placement();
-    long shippedBefore = cluster.shippedBytes();
+    long shippedBefore = cluster.nodes().shippedBytes();
     int first = load.nextSecond();
     int start = first + timing.leadSeconds();
     int end = start + timing.seconds();
@@ -84,7 +85,7 @@ final class PhasePlayer implements AutoCloseable {
         new PhaseReport.Moved(
             after.rolesMovedSince(before),
             after.copiesMovedSince(before),
-            cluster.shippedBytes() - shippedBefore);
+            cluster.nodes().shippedBytes() - shippedBefore);
     LoadScore lead = new LoadScore();
     LoadScore hot = new LoadScore();
     for (int second = first; second < end; second++) {

@@ -1,5 +1,6 @@
 package io.starling.chaos.scenario.hotspot;
 
+import io.starling.chaos.harness.arena.Placement;
 import io.starling.chaos.harness.traffic.VersionedKeys;
 import io.starling.chaos.scenario.hotspot.PhasePlayer.Timing;
 import io.starling.node.admin.SegmentReport;

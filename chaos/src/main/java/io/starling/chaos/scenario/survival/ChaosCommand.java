@@ -10,6 +10,7 @@ import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
 import io.starling.chaos.scenario.clients.ClientsCommand;
 import io.starling.chaos.scenario.hotspot.HotSpotCommand;
+import io.starling.chaos.scenario.rebalance.RebalanceCommand;
 import io.starling.chaos.scenario.scaling.ReplayCommand;
 import io.starling.node.text.TextTable;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Option;
     subcommands = {
       ClientsCommand.class,
       HotSpotCommand.class,
+      RebalanceCommand.class,
       ReplayCommand.class,
       ResizeCommand.class
     },

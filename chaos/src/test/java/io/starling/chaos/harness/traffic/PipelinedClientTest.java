@@ -53,6 +53,30 @@ class PipelinedClientTest {
   }
 
   @Test
+  void failsRequestsForAnAbandonedNodeUntilAnotherServesThem() throws IOException {
+    seed.replies = command -> "-MOVED 1 " + other.address() + "\r\n";
+    assertEquals(List.of("OK"), writeFirstKey(1));
+
+    client.abandon(other.address());
+    assertEquals(List.of(PipelinedClient.NODE_DOWN), writeFirstKey(1));
+    assertEquals(List.of(PipelinedClient.NODE_DOWN), writeFirstKey(1));
+
+    seed.replies = seed::evaluate;
+    assertEquals(List.of("OK"), writeFirstKey(1));
+  }
+
+  @Test
+  void severalSeedsShareTheKeys() throws IOException {
+    try (PipelinedClient plain =
+        new PipelinedClient(List.of(seed.address(), other.address()), client.keys())) {
+      ClosedLoop.fill(plain);
+    }
+
+    assertEquals(KEYS, seed.values.size() + other.values.size());
+    assertEquals(KEYS / 2.0, other.values.size(), KEYS / 5.0);
+  }
+
+  @Test
   void followsAskOnlyOnce() throws IOException {
     seed.replies = command -> "-ASK 1 " + other.address() + "\r\n";
     ClosedLoop.fill(client);

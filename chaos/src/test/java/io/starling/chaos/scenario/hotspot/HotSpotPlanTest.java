@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.chaos.harness.arena.Placement;
 import io.starling.chaos.harness.traffic.Traffic;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.SegmentState;

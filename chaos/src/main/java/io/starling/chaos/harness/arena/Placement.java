@@ -1,4 +1,4 @@
-package io.starling.chaos.scenario.hotspot;
+package io.starling.chaos.harness.arena;
 
 import io.starling.node.admin.SegmentReport;
 import java.util.ArrayList;
@@ -11,20 +11,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where the segments are at one moment, and which of them make a hot spot. */
-record Placement(List<SegmentReport> segments) {
-  Placement {
+public record Placement(List<SegmentReport> segments) {
+  public Placement {
     segments = List.copyOf(segments);
   }
 
   /** The slots of some segments. */
-  static BitSet slots(List<SegmentReport> chosen) {
+  public static BitSet slots(List<SegmentReport> chosen) {
     BitSet slots = new BitSet();
     chosen.forEach(segment -> slots.set(segment.firstSlot(), segment.lastSlot() + 1));
     return slots;
   }
 
   /** Whether each of that many nodes has this part of an even share, of both roles and copies. */
-  boolean isSpreadOver(int nodes, double part) {
+  public boolean isSpreadOver(int nodes, double part) {
     return isSpread(segments.stream().map(SegmentReport::primary).toList(), nodes, part)
         && isSpread(
             segments.stream().flatMap(each -> each.members().stream()).toList(), nodes, part);
@@ -42,7 +42,7 @@ record Placement(List<SegmentReport> segments) {
    * Segments that a node leads. Those that have not changed since {@code earlier} come first, since
    * a cooldown may hold the others.
    */
-  List<SegmentReport> ledBy(String node, int count, Placement earlier) {
+  public List<SegmentReport> ledBy(String node, int count, Placement earlier) {
     return segments.stream()
         .filter(segment -> segment.primary().equals(node))
         .sorted(Comparator.comparing(segment -> !earlier.segments.contains(segment)))
@@ -54,7 +54,7 @@ record Placement(List<SegmentReport> segments) {
    * The most segments that have the same members, such that each member leads equally many. No
    * exchange of roles can then lower the load of the busiest member.
    */
-  List<SegmentReport> sharedEvenly(int perMemberMax) {
+  public List<SegmentReport> sharedEvenly(int perMemberMax) {
     return segments.stream()
         .collect(
             Collectors.groupingBy(
@@ -72,7 +72,7 @@ record Placement(List<SegmentReport> segments) {
    * That many sets like {@link #sharedEvenly}, which have no segment in common. They are equally
    * large, because the rate that nodes can serve depends on the number of segments.
    */
-  List<List<SegmentReport>> sharedEvenly(int sets, int perMemberMax) {
+  public List<List<SegmentReport>> sharedEvenly(int sets, int perMemberMax) {
     for (int perMember = perMemberMax; ; perMember--) {
       List<List<SegmentReport>> chosen = new ArrayList<>();
       Placement left = this;
@@ -87,7 +87,7 @@ record Placement(List<SegmentReport> segments) {
     }
   }
 
-  Placement without(List<SegmentReport> others) {
+  public Placement without(List<SegmentReport> others) {
     return new Placement(segments.stream().filter(each -> !others.contains(each)).toList());
   }
 
@@ -103,7 +103,7 @@ record Placement(List<SegmentReport> segments) {
   }
 
   /** That many segments, whose roles and copies are spread as evenly as a greedy choice gets. */
-  List<SegmentReport> spreadOverAllNodes(int count) {
+  public List<SegmentReport> spreadOverAllNodes(int count) {
     List<SegmentReport> left = new ArrayList<>(segments);
     List<SegmentReport> chosen = new ArrayList<>();
     while (chosen.size() < count && !left.isEmpty()) {
@@ -131,7 +131,7 @@ record Placement(List<SegmentReport> segments) {
   }
 
   /** The segments that have another primary than before. */
-  int rolesMovedSince(Placement earlier) {
+  public int rolesMovedSince(Placement earlier) {
     return (int)
         segments.stream()
             .filter(
@@ -140,7 +140,7 @@ record Placement(List<SegmentReport> segments) {
   }
 
   /** The copies that are on a node which had none of that segment. */
-  int copiesMovedSince(Placement earlier) {
+  public int copiesMovedSince(Placement earlier) {
     int moved = 0;
     for (SegmentReport now : segments) {
       for (String member : now.members()) {
