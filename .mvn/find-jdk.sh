@@ -247,6 +247,10 @@ choose_jvm_options() {
         options="$options -XX:CompileCommand=MaxNodeLimit,io.starling.$classes*::*,1"
       done
       options="$options -XX:CompileCommand=MaxNodeLimit,io.starling.*::tick,1"
+      # The JVM generates a class for each switch on types, and all records share the code of their equals. The cache has no
+      # profile of either, so a guess about their types would fail with each new kind of message.
+      options="$options -XX:CompileCommand=MaxNodeLimit,io.starling.*::typeSwitch,1 -XX:-UseTypeSpeculation"
+      options="$options -XX:CompileCommand=dontinline,io.starling.antientropy.*::typeSwitch"
       # No full collection, which can outlast a lease, to free compiled code, unless the code cache is nearly full.
       options="$options -XX:SweeperThreshold=100"
       # Large requests enlarge the heap. A young generation that grew with it would take a good part of a lease to copy.
@@ -271,8 +275,10 @@ choose_jvm_options() {
 supports_cache() { [ "$jdk_feature" -ge 25 ]; }
 
 create_cache() {
+  # Profile from the first calls on, and also while the optimising compiler is behind, as it is throughout this run.
+  profiling="-XX:Tier3DelayOn=100000 -XX:Tier0ProfilingStartPercentage=0 -XX:Tier0InvokeNotifyFreqLog=3"
   # shellcheck disable=SC2086 # lists of words
-  if "$jdk/bin/java" $options $cache_options -Xlog:disable -XX:AOTCacheOutput="$2.$$" -jar "$1" warm-up &&
+  if "$jdk/bin/java" $options $cache_options $profiling -Xlog:disable -XX:AOTCacheOutput="$2.$$" -jar "$1" warm-up &&
     chmod a+r "$2.$$"; then
     mv -f "$2.$$" "$2"
   else

@@ -5,7 +5,9 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who serves a segment during one epoch.
@@ -179,6 +181,26 @@ public record Configuration(
   /** How many members are more than half of them. */
   public int majority() {
     return members.size() / 2 + 1;
+  }
+
+  /**
+   * Written out: appends and leases ask it, and their compiled code would be discarded when the
+   * code that all records share first meets a new epoch.
+   */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Configuration that
+        && segment == that.segment
+        && epoch == that.epoch
+        && featureLevel == that.featureLevel
+        && foundingCopies == that.foundingCopies
+        && primary.equals(that.primary)
+        && members.equals(that.members);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(segment, epoch, primary, members, featureLevel, foundingCopies);
   }
 
   @Override

@@ -23,6 +23,7 @@ public final class NodeProcessLauncher {
     scheduling.ifPresent(Scheduling::batchLoops);
     scheduling.ifPresent(Scheduling::shareQuota);
     OldGarbage.watch(node.memory()::heldByLargeRequests, node::warnOfPause);
+    EarlyInitialization.start();
     node.rehearsal().start();
     return node;
   }

@@ -2,6 +2,7 @@ package io.starling.node.server;
 
 import io.starling.node.platform.ScratchWork;
 import io.starling.node.platform.Threads;
+import io.starling.node.server.ScratchCluster.Activity;
 import io.starling.node.settings.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -181,7 +182,8 @@ final class Rehearsal {
 
   /** The nodes join under load, so that requests meet learners too. */
   private void play() {
-    try (ScratchCluster cluster = new ScratchCluster(directory, settings, this::failed);
+    try (ScratchCluster cluster =
+            new ScratchCluster(directory, settings, Activity.LIGHT, this::failed);
         ScratchLoad load = new ScratchLoad(cluster)) {
       while (!over) {
         long start = System.nanoTime();

@@ -35,8 +35,7 @@ final class ScratchClient implements AutoCloseable {
   static ScratchClient connect(int port, String password) throws IOException {
     ScratchClient client =
         new ScratchClient(new Socket(InetAddress.getAllByName(ScratchCluster.HOST)[0], port));
-    client.requests.writeBytes(("*2\r\n" + encode(List.of("AUTH", password))).getBytes(US_ASCII));
-    client.pending++;
+    client.add("AUTH", password);
     return client;
   }
 
@@ -45,6 +44,12 @@ final class ScratchClient implements AutoCloseable {
     StringBuilder text = new StringBuilder();
     words.forEach(word -> text.append("$" + word.length() + "\r\n" + word + "\r\n"));
     return text.toString();
+  }
+
+  /** Buffers a request. */
+  void add(String... words) {
+    requests.writeBytes(("*" + words.length + "\r\n" + encode(List.of(words))).getBytes(US_ASCII));
+    pending++;
   }
 
   /** Buffers a request, given its key and the encoded parts before and after that. */

@@ -35,8 +35,6 @@ public final class ScratchCluster implements AutoCloseable {
   /** Where all its ports are. */
   public static final String HOST = "127.0.0.1";
 
-  static final int SEGMENTS = 8;
-
   /** One more than a segment has copies. */
   private static final int NODES = 4;
 
@@ -44,8 +42,31 @@ public final class ScratchCluster implements AutoCloseable {
       List.of(Setting.PORT, Setting.CLUSTER_PORT, Setting.PEER_PORT, Setting.ADMIN_PORT);
   private static final Duration CHANGE_INTERVAL = Duration.ofMillis(200);
 
+  /** How much moves. */
+  enum Activity {
+    /** Beside a node that serves. */
+    LIGHT(8, 1, false),
+
+    /**
+     * For the start-up cache. The last node is filled as in a real join, and enough moves overlap
+     * for ticks and late messages to meet their short phases.
+     */
+    HEAVY(32, 8, true);
+
+    private final int segments;
+    private final int movesAtOnce;
+    private final boolean balances;
+
+    Activity(int segments, int movesAtOnce, boolean balances) {
+      this.segments = segments;
+      this.movesAtOnce = movesAtOnce;
+      this.balances = balances;
+    }
+  }
+
   private final String secret = UUID.randomUUID().toString();
   private final List<NodeSettings> planned;
+  private final Activity activity;
   private final BiConsumer<String, Throwable> failed;
   private final List<Node> nodes = new ArrayList<>();
   private long changedAtNanos;
@@ -57,12 +78,13 @@ public final class ScratchCluster implements AutoCloseable {
    * @param model the real node, whose code paths these are to take
    * @param failed is told of what would halt a real node
    */
-  ScratchCluster(Path directory, NodeSettings model, BiConsumer<String, Throwable> failed)
+  ScratchCluster(
+      Path directory, NodeSettings model, Activity activity, BiConsumer<String, Throwable> failed)
       throws IOException {
     Map<Setting, String> flags = new EnumMap<>(Setting.class);
     flags.put(Setting.SECRET, secret);
     flags.put(Setting.ADMIN_AUTH, "always");
-    flags.put(Setting.SEGMENTS, String.valueOf(SEGMENTS));
+    flags.put(Setting.SEGMENTS, String.valueOf(activity.segments));
     flags.put(Setting.LOOPS, String.valueOf(Math.min(2, model.process().loops())));
     flags.put(Setting.IO_URING, model.process().ioUring().name().toLowerCase(Locale.ROOT));
     flags.put(Setting.LEASE, "2s");
@@ -71,6 +93,7 @@ public final class ScratchCluster implements AutoCloseable {
     // So that copies last long enough to meet requests.
     flags.put(Setting.MOVE_BANDWIDTH, "2mb");
     this.planned = plan(directory, NODES, flags);
+    this.activity = activity;
     this.failed = failed;
   }
 
@@ -126,16 +149,25 @@ public final class ScratchCluster implements AutoCloseable {
    */
   public static void exercise(Path directory, NodeSettings model, Duration time)
       throws IOException, StartRefusedException {
-    try (ScratchCluster cluster = new ScratchCluster(directory, model, (reason, cause) -> {});
+    try (ScratchCluster cluster =
+            new ScratchCluster(directory, model, Activity.HEAVY, (reason, cause) -> {});
         ScratchLoad load = new ScratchLoad(cluster)) {
-      while (cluster.moves < time.dividedBy(CHANGE_INTERVAL)) {
+      while (cluster.size() < NODES) {
         cluster.change(System.nanoTime());
+        load.round();
+      }
+      long start = System.nanoTime();
+      for (long now = start; now - start < time.toNanos(); now = System.nanoTime()) {
+        // At first only the fill of the last node moves anything.
+        if (now - start > time.toNanos() / 3) {
+          cluster.change(now);
+        }
         load.round();
       }
     }
   }
 
-  /** Starts the next node or moves a segment, if that is due. Returns whether it was. */
+  /** Starts the next node or moves segments, if that is due. Returns whether it was. */
   boolean change(long nowNanos) throws StartRefusedException {
     if (!nodes.isEmpty() && nowNanos - changedAtNanos < CHANGE_INTERVAL.toNanos()) {
       return false;
@@ -143,11 +175,14 @@ public final class ScratchCluster implements AutoCloseable {
     if (nodes.size() < NODES) {
       Node node = Node.start(planned.get(nodes.size()), new NodeExit(failed));
       nodes.add(node);
-      ask(node, "pause-moves", Map.of());
+      if (!activity.balances) {
+        ask(node, "pause-moves", Map.of());
+      }
     } else {
-      int segment = moves % SEGMENTS;
-      move(segment, id((primaryOf(segment) + 1) % NODES));
-      moves++;
+      for (int i = 0; i < activity.movesAtOnce; i++) {
+        int segment = moves++ % activity.segments;
+        move(segment, id((primaryOf(segment) + 1) % NODES));
+      }
     }
     changedAtNanos = System.nanoTime();
     return true;
@@ -170,6 +205,10 @@ public final class ScratchCluster implements AutoCloseable {
   /** The nodes that have started. */
   int size() {
     return nodes.size();
+  }
+
+  int segments() {
+    return activity.segments;
   }
 
   NetworkSettings network(int node) {

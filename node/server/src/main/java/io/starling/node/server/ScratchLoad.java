@@ -14,7 +14,9 @@ import java.util.SplittableRandom;
  * thread.
  */
 final class ScratchLoad implements AutoCloseable {
-  private static final int KEYS = 20_000;
+  /** Enough that a segment soon needs a bulk transfer. */
+  private static final int KEYS_PER_SEGMENT = 2_500;
+
   private static final int PIPELINE = 16;
 
   /** Requests at once: enough to exceed the limits of a loop's turn and of a connection. */
@@ -39,8 +41,9 @@ final class ScratchLoad implements AutoCloseable {
 
   private final ScratchCluster cluster;
   private final SplittableRandom random = new SplittableRandom(0);
-  private final SegmentLayout layout = new SegmentLayout(ScratchCluster.SEGMENTS);
-  private final int[] primaries = new int[ScratchCluster.SEGMENTS];
+  private final SegmentLayout layout;
+  private final int[] primaries;
+  private final int keyCount;
 
   /** Those of node n are at 2n (plain port) and 2n + 1 (cluster port). */
   private final List<ScratchClient> clients = new ArrayList<>();
@@ -61,6 +64,9 @@ final class ScratchLoad implements AutoCloseable {
 
   ScratchLoad(ScratchCluster cluster) {
     this.cluster = cluster;
+    this.layout = new SegmentLayout(cluster.segments());
+    this.keyCount = KEYS_PER_SEGMENT * cluster.segments();
+    this.primaries = new int[cluster.segments()];
   }
 
   /** Sends some requests and awaits their replies. Returns how many have succeeded so far. */
@@ -75,6 +81,8 @@ final class ScratchLoad implements AutoCloseable {
     }
     if (random.nextInt(ROUNDS_PER_BURST) == 0) {
       addBurst();
+      // What cluster clients ask after a redirect.
+      clients.get(2 * random.nextInt(cluster.size()) + 1).add("CLUSTER", "SLOTS");
     } else {
       addPipelines(random.nextBoolean() ? PIPELINE : 1);
     }
@@ -92,7 +100,7 @@ final class ScratchLoad implements AutoCloseable {
     int node = primaries[random.nextInt(primaries.length)];
     ScratchClient client = clients.get(2 * node + (random.nextInt(4) == 0 ? 0 : 1));
     int writePercent = random.nextBoolean() ? 10 : 90;
-    int keys = random.nextBoolean() ? BURST : KEYS;
+    int keys = random.nextBoolean() ? BURST : keyCount;
     for (int added = 0; added < BURST; ) {
       Template command = random.nextInt(100) < writePercent ? SET : GET;
       byte[] key = (command.prefix() + random.nextInt(keys)).getBytes(US_ASCII);
@@ -108,7 +116,7 @@ final class ScratchLoad implements AutoCloseable {
       Template command = nextCommand();
       boolean mixed = random.nextInt(4) == 0;
       for (int i = 0; i < depth; i++) {
-        byte[] key = (command.prefix() + random.nextInt(KEYS)).getBytes(US_ASCII);
+        byte[] key = (command.prefix() + random.nextInt(keyCount)).getBytes(US_ASCII);
         int primary = primaries[layout.segmentOfKey(key)];
         clients.get(2 * node).add(command.head(), key, command.tail());
         clients.get(2 * primary + 1).add(command.head(), key, command.tail());

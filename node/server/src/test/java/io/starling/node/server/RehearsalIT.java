@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.platform.ScratchWork;
+import io.starling.node.server.ScratchCluster.Activity;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.settings.Setting;
 import io.starling.node.settings.SettingSources;
@@ -106,7 +107,8 @@ class RehearsalIT {
     List<Throwable> failures = new CopyOnWriteArrayList<>();
     long deadline = System.nanoTime() + 2 * TIMEOUT.toNanos();
     try (ScratchCluster cluster =
-            new ScratchCluster(data, settings(), (reason, cause) -> failures.add(cause));
+            new ScratchCluster(
+                data, settings(), Activity.LIGHT, (reason, cause) -> failures.add(cause));
         ScratchLoad load = new ScratchLoad(cluster)) {
       do {
         assertTrue(System.nanoTime() - deadline < 0, "no role has reached the last node");
@@ -120,7 +122,6 @@ class RehearsalIT {
   }
 
   private static boolean leadsAny(ScratchCluster cluster, int node) {
-    return IntStream.range(0, ScratchCluster.SEGMENTS)
-        .anyMatch(each -> cluster.primaryOf(each) == node);
+    return IntStream.range(0, cluster.segments()).anyMatch(each -> cluster.primaryOf(each) == node);
   }
 }

@@ -37,7 +37,7 @@ final class RehearseCommand implements Callable<Integer> {
   private static final Duration STOP_MAX = Duration.ofSeconds(5);
 
   /** Long enough for the profiles to show overload, handovers and copies. */
-  private static final Duration MOVES = Duration.ofSeconds(10);
+  private static final Duration MOVES = Duration.ofSeconds(12);
 
   private static final long LOOK_MILLIS = 50;
 
