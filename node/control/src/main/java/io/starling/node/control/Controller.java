@@ -239,7 +239,12 @@ public final class Controller {
     output.publish(
         reporter
             .report(
-                balancer.report(), placement.own(), reserve(), migrations.report(), health.report())
+                balancer.report(),
+                placement.own(),
+                reserve(),
+                migrations.report(),
+                health.report(),
+                now.monotonicNanos())
             .withMaintenance(maintenance.plan())
             .withScaling(
                 scaling.report(

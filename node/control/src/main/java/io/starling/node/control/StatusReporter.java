@@ -14,6 +14,7 @@ import io.starling.node.control.capacity.GrowthMonitor;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.load.NodeLoad;
 import io.starling.node.load.SegmentLoad;
+import io.starling.node.shard.HandoverGrace;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.util.List;
@@ -27,6 +28,7 @@ final class StatusReporter {
   private final ControllerInput input;
   private final LoadMonitor load;
   private final GrowthMonitor growth;
+  private final HandoverGrace handovers;
   private NavigableSet<Integer> unserved = new TreeSet<>();
   private List<SegmentLoad> ranked = List.of();
   private List<HeavySegment> heaviest = List.of();
@@ -38,6 +40,7 @@ final class StatusReporter {
     this.input = input;
     this.load = load;
     this.growth = growth;
+    this.handovers = new HandoverGrace(segment -> segment.isUnservedBy(settings.self()));
   }
 
   NodeReport report(
@@ -45,13 +48,14 @@ final class StatusReporter {
       NodeLifecycle lifecycle,
       Reserve reserve,
       MovesReport moves,
-      HealthReport health) {
+      HealthReport health,
+      long nowNanos) {
     NodeLoad measured = load.load();
     return new NodeReport(
         endpoints,
         measured.utilisation(),
         load.operationsPerSecond(),
-        holdings(lifecycle),
+        holdings(lifecycle, nowNanos),
         lifecycle,
         new LoadReport(
                 measured.capacity(),
@@ -79,25 +83,29 @@ final class StatusReporter {
     return heaviest;
   }
 
-  private Holdings holdings(NodeLifecycle lifecycle) {
+  private Holdings holdings(NodeLifecycle lifecycle, long nowNanos) {
     long bytes = 0;
     long keys = 0;
     int unverified = 0;
     int needed = 0;
     TreeSet<Integer> unservedNow = new TreeSet<>();
-    for (SegmentSnapshot segment : input.segments()) {
+    int lately = 0;
+    List<SegmentSnapshot> segments = input.segments();
+    handovers.observe(segments, nowNanos);
+    for (SegmentSnapshot segment : segments) {
       bytes += segment.bytes();
       keys += segment.keys();
       unverified += segment.isUnverified() ? 1 : 0;
       needed += segment.needed() ? 1 : 0;
-      if (segment.configuration().primary().equals(self) && !segment.serving()) {
-        unservedNow.add(segment.configuration().segment());
+      if (segment.isUnservedBy(self)) {
+        int number = segment.configuration().segment();
+        unservedNow.add(number);
+        // Every peer is unready until the next report, so a single sight is not enough.
+        lately += unserved.contains(number) && !handovers.excuses(segment) ? 1 : 0;
       }
     }
     KnownConfigurations configurations = input.configurations();
     int copies = lifecycle.isLeaving() ? needed : configurations.copiesOf(self);
-    // Count only segments unserved in two reports: a handover interrupts service briefly.
-    int lately = (int) unservedNow.stream().filter(unserved::contains).count();
     unserved = unservedNow;
     return new Holdings(bytes, keys, configurations.primariesOf(self), copies, unverified, lately);
   }

@@ -48,6 +48,11 @@ public record SegmentSnapshot(
     return member && !verified;
   }
 
+  /** Whether this node, which is given, is the primary and would evaluate no command. */
+  public boolean isUnservedBy(NodeId self) {
+    return !serving && configuration.primary().equals(self);
+  }
+
   public static SegmentSnapshot of(Replica replica) {
     Configuration configuration = replica.configuration();
     boolean verified =

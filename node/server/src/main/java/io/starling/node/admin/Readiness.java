@@ -2,7 +2,7 @@ package io.starling.node.admin;
 
 import java.util.List;
 
-/** Whether a node can answer for every key, and holds no copy that is unverified. */
+/** Whether a node can answer for every key, and holds no unverified copy, handovers aside. */
 @FunctionalInterface
 public interface Readiness {
   /**

@@ -191,6 +191,7 @@ final class ControlPlane {
           List<NodeId> left = lastSeen.nodes();
           tick.run();
           initialReplication.tick(System.nanoTime());
+          picture.tick();
           weight.tick();
           afterTick.run();
           lastSeen.forget(

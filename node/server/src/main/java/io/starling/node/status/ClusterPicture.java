@@ -46,7 +46,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * What this node tells operators and other nodes about itself and the cluster, from the snapshots
@@ -55,8 +54,6 @@ import java.util.stream.Collectors;
 public final class ClusterPicture implements StatusSource, Readiness {
   private static final Comparator<SegmentReport> BY_INDEX =
       Comparator.comparingInt(SegmentReport::segment);
-
-  private static final int EXAMPLES_MAX = 5;
 
   private final NodeId self;
   private final ClusterMetadata facts;
@@ -74,6 +71,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
   private final Supplier<List<MaintenanceStatus>> maintenance;
   private final Readiness initialReplication;
   private final Supplier<List<NodeId>> cutOff;
+  private final SegmentObstacles segmentObstacles;
   private volatile boolean stopping;
   private volatile Supplier<Optional<Restore>> restore = Optional::empty;
 
@@ -115,6 +113,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
     this.lost = lost;
     this.maintenance = maintenance;
     this.initialReplication = initialReplication;
+    this.segmentObstacles = new SegmentObstacles(self, System::nanoTime);
   }
 
   private List<SegmentSnapshot> segments() {
@@ -132,6 +131,15 @@ public final class ClusterPicture implements StatusSource, Readiness {
   /** From now on this node is not ready: its ports are about to close. */
   public void stopping() {
     stopping = true;
+  }
+
+  /** Follows the segments, so that readiness does not depend on how often it is asked for. */
+  public void tick() {
+    if (segmentObstacles.hasBeenReady()) {
+      segmentObstacles.observe(segments());
+    } else {
+      List<String> unused = obstacles();
+    }
   }
 
   @Override
@@ -156,31 +164,16 @@ public final class ClusterPicture implements StatusSource, Readiness {
     if (unknown > 0) {
       obstacles.add(unknown + " segments have no known configuration yet");
     }
-    add(
-        obstacles,
-        segments.stream().filter(segment -> !isServed(segment, present)).toList(),
-        "segments have no serving primary reachable from this node");
-    add(
-        obstacles,
-        segments.stream()
-            .filter(segment -> !isServed(segment, present) && lacksMajority(segment, present))
-            .toList(),
-        "segments lack a majority (if the loss is permanent, see `starling recover --help`)");
+    obstacles.addAll(segmentObstacles.of(segments, each -> isServed(each, present), present));
     int elsewhere = unservedElsewhere(present);
     if (elsewhere > 0) {
       obstacles.add(elsewhere + " segments are reported by their primaries as not yet serving");
     }
-    add(
-        obstacles,
-        segments.stream().filter(SegmentSnapshot::isUnverified).toList(),
-        "local replicas are not yet in sync with their primaries");
     obstacles.addAll(initialReplication.obstacles());
+    if (obstacles.isEmpty()) {
+      segmentObstacles.markReady();
+    }
     return obstacles;
-  }
-
-  private static boolean lacksMajority(SegmentSnapshot segment, NavigableSet<NodeId> present) {
-    Configuration known = segment.configuration();
-    return known.members().stream().filter(present::contains).count() < known.majority();
   }
 
   /** Segments that other nodes lead, but do not serve. */
@@ -189,18 +182,6 @@ public final class ClusterPicture implements StatusSource, Readiness {
         .filter(status -> !status.nodeId().equals(self) && present.contains(status.nodeId()))
         .mapToInt(status -> status.report().holdings().unservedPrimaries())
         .sum();
-  }
-
-  private static void add(List<String> obstacles, List<SegmentSnapshot> segments, String what) {
-    if (!segments.isEmpty()) {
-      String examples =
-          segments.stream()
-              .limit(EXAMPLES_MAX)
-              .map(segment -> String.valueOf(segment.configuration().segment()))
-              .collect(Collectors.joining(", "));
-      String more = segments.size() > EXAMPLES_MAX ? ", ..." : "";
-      obstacles.add(segments.size() + " " + what + ": " + examples + more);
-    }
   }
 
   private NavigableSet<NodeId> present() {

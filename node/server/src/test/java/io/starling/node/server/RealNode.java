@@ -209,6 +209,8 @@ public final class RealNode implements AutoCloseable {
         report ->
             report.ready()
                 && report.nodes().size() == nodes
+                && report.totals().withoutPrimary() == 0
+                && report.totals().unverified() == 0
                 && report.totals().underReplicated() == 0);
   }
 
