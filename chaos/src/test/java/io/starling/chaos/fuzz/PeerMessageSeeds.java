@@ -54,6 +54,7 @@ import io.starling.node.control.migration.MoveKind;
 import io.starling.node.events.EventMessage;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.history.HistoryMessage;
+import io.starling.node.history.ReadCount;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
 import io.starling.node.lease.LeaseMessage.LeaseRenewal;
 import io.starling.node.lease.LeaseMessage.LeaseRequest;
@@ -394,7 +395,10 @@ public final class PeerMessageSeeds {
         .forEach(message -> add(PeerDecoder.EVENT, EventCodec.encode(message)));
     List.of(
             new HistoryMessage.HistoryWanted(5, 1_700_000_000_000L, 48),
-            new HistoryMessage.HistoryReply(5, new byte[] {1, 2, 3}))
+            new HistoryMessage.HistoryReply(5, new byte[] {1, 2, 3}),
+            new HistoryMessage.ReadsAnswered(
+                new TreeMap<>(Map.of(5, 30L)),
+                new TreeMap<>(Map.of(5, new ReadCount(30, 300, 3_000, 240_000)))))
         .forEach(message -> add(PeerDecoder.HISTORY, HistoryMessageCodec.encode(message)));
     Member member = new Member(A, 9, new PeerAddress("host", 7946), 6379, 7379, 9379, "zone");
     add(PeerDecoder.MEMBER, RecodedMember.sample(member));

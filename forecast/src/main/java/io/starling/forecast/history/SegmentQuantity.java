@@ -1,6 +1,6 @@
 package io.starling.forecast.history;
 
-/** What is remembered of a segment, as its primary sees it. */
+/** What is remembered of a segment: what its primary sees, and the reads of other copies. */
 public enum SegmentQuantity implements Quantity {
   /** Commands carried out that can only read. */
   READS(1),

@@ -120,10 +120,12 @@ public final class LoadMonitor {
    */
   public double forecastCores(SegmentLoad load, long wallMillis) {
     int segment = load.segment();
-    double commands =
-        Math.min(load.ofMinute().demand().commands(), load.recent().demand().commands());
-    double peak = forecaster.peakCommands(segment, commands, wallMillis);
     SegmentForecast forecast = forecastOf(segment, wallMillis);
+    // Forecasts and their price are in commands of all copies, of which this node serves a part.
+    double ownPart = forecast.perCommand().demand().commands();
+    double own = Math.min(load.ofMinute().demand().commands(), load.recent().demand().commands());
+    double commands = ownPart > 0 ? own / ownPart : 0;
+    double peak = forecaster.peakCommands(segment, commands, wallMillis);
     return (Math.min(peak, commands) + forecast.marginalShare() * Math.max(0, peak - commands))
         * forecast.perCommand().here().cpu();
   }

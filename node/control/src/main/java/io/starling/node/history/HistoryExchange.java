@@ -3,6 +3,7 @@ package io.starling.node.history;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.history.HistoryMessage.HistoryReply;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
+import io.starling.node.history.HistoryMessage.ReadsAnswered;
 import io.starling.storage.id.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has every member of a segment know its history. Only the primary observes it, so the others ask
+ * Has every member of a segment know its history. Only the primary records it, so the others ask
  * for what is new: at once when they become members or see another primary, and every ten minutes
  * in the long run. Who becomes the primary itself asks all that may know more; so a move takes the
  * history along, and of a primary that dies at most the last ten minutes are missing.
@@ -109,6 +110,7 @@ public final class HistoryExchange {
    * @param known the latest configuration of each segment
    */
   public void tick(List<Configuration> known, long nowMillis) {
+    book.reads().report(self, known, nowMillis).forEach(output::send);
     if (nowMillis >= visitedAtMillis && nowMillis < visitAtMillis && known.equals(visited)) {
       return;
     }
@@ -212,6 +214,7 @@ public final class HistoryExchange {
           output.send(from, new HistoryReply(wanted.segment(), known));
         }
       }
+      case ReadsAnswered report -> book.reads().receive(from, report);
       case HistoryReply told -> {
         Part part = parts.get(told.segment());
         if (part != null) {

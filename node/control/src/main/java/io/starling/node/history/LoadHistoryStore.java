@@ -9,6 +9,7 @@ import io.starling.forecast.history.Sample;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.node.load.DemandCount;
 import io.starling.node.load.ObservedSegment;
+import io.starling.node.load.ReadSplit;
 import io.starling.node.load.SegmentObserver;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,34 +42,41 @@ public final class LoadHistoryStore implements SegmentObserver {
   private final LoadHistory<NodeQuantity> node = LoadHistory.ofNode();
   private final Sample<SegmentQuantity> ofSegment = new Sample<>();
   private final Sample<NodeQuantity> ofNode = new Sample<>();
+  private final ReadReports reads = new ReadReports();
   private @Nullable NodeReading last;
 
-  /** Takes note of what a segment was asked, if this node is its primary. */
+  /** Takes note of what a segment was asked. Its primary records that for all copies. */
   @Override
   public void observed(ObservedSegment between) {
+    reads.observed(between);
     if (!between.now().primary()) {
       return;
     }
-    DemandCount asked = between.now().count().since(between.before().count());
-    LoadHistory<SegmentQuantity> history = segments.get(between.now().segment());
+    int segment = between.now().segment();
+    DemandCount asked = between.asked();
+    ReadCount elsewhere = reads.takeUnrecorded(segment);
+    LoadHistory<SegmentQuantity> history = segments.get(segment);
     if (history == null) {
-      history = asked.isNothing() ? null : begin(between.now().segment());
+      history = asked.isNothing() && elsewhere.reads() == 0 ? null : begin(segment);
     }
     if (history != null) {
-      history.add(sample(between, asked), between.untilMillis());
+      history.add(sample(between, asked, elsewhere), between.untilMillis());
     }
   }
 
-  private Sample<SegmentQuantity> sample(ObservedSegment between, DemandCount asked) {
+  private Sample<SegmentQuantity> sample(
+      ObservedSegment between, DemandCount asked, ReadCount elsewhere) {
     long waitedNanos = between.now().commitNanos() - between.before().commitNanos();
     return ofSegment
         .of(between.seconds())
-        .with(SegmentQuantity.READS, (double) asked.reads())
+        .with(SegmentQuantity.READS, (double) (asked.reads() + elsewhere.reads()))
         .with(SegmentQuantity.WRITES, (double) asked.writes())
         .with(SegmentQuantity.TURNED_AWAY, (double) asked.turnedAway())
-        .with(SegmentQuantity.BYTES_IN, (double) asked.bytesIn())
-        .with(SegmentQuantity.BYTES_OUT, (double) asked.bytesOut())
-        .with(SegmentQuantity.PROCESSOR_SECONDS, between.processorSeconds())
+        .with(SegmentQuantity.BYTES_IN, (double) (asked.bytesIn() + elsewhere.bytesIn()))
+        .with(SegmentQuantity.BYTES_OUT, (double) (asked.bytesOut() + elsewhere.bytesOut()))
+        .with(
+            SegmentQuantity.PROCESSOR_SECONDS,
+            between.processorSeconds() + elsewhere.processorNanos() / 1e9)
         .with(SegmentQuantity.COMMIT_SECONDS, Math.max(0, waitedNanos) / 1e9)
         .with(SegmentQuantity.SIZE_SECONDS, between.seconds() * between.now().bytes());
   }
@@ -126,6 +134,15 @@ public final class LoadHistoryStore implements SegmentObserver {
   /** The history of a segment; null if there is none. */
   public @Nullable LoadHistory<SegmentQuantity> ofSegment(int segment) {
     return segments.get(segment);
+  }
+
+  /** How much of the reads in a segment's history this node answers. */
+  public ReadSplit readSplit(int segment) {
+    return reads.split(segment);
+  }
+
+  ReadReports reads() {
+    return reads;
   }
 
   /** The segments that have a history, in order. */

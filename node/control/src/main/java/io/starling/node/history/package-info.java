@@ -1,6 +1,6 @@
 /**
  * What this node remembers of load: its own, and that of each segment of which it is a member. The
- * primary observes a segment; the other members are told, so that whoever leads it next can foresee
+ * primary records a segment; the other members are told, so that whoever leads it next can foresee
  * its load at once.
  *
  * <p>Nothing depends on it being complete: what is lost is missing in forecasts, and no error.

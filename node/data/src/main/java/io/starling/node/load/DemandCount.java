@@ -57,6 +57,11 @@ public record DemandCount(
         evaluatedNanos - earlier.evaluatedNanos);
   }
 
+  /** Of a backup's count, the part that its reads caused: all but the appends. */
+  public DemandCount withoutAppends() {
+    return new DemandCount(reads, 0, 0, 0, bytesIn - bytesWritten, bytesOut, 0, 0, evaluatedNanos);
+  }
+
   /** Whether nothing was asked. */
   public boolean isNothing() {
     return equals(ZERO);

@@ -31,4 +31,9 @@ public interface Expectations {
 
   /** Whether a segment is in trouble, or about to be: 0 to 1. */
   double risk(int segment);
+
+  /** How much of the reads in a segment's expected demand this node will answer. */
+  default ReadSplit readSplit(int segment) {
+    return ReadSplit.NONE;
+  }
 }

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a segment will be asked at some moment ahead.
  *
- * @param demand as its primary will see it; null if all that can be said is that it stays as it is
+ * @param demand of all copies together, without appends; null if all that can be said is that it
+ *     stays as it is
  * @param margin by how much it may be more, as a share of it; hardly ever it is
  */
 public record ExpectedDemand(@Nullable Demand demand, double margin) {

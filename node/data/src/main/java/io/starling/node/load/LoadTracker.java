@@ -121,9 +121,7 @@ public final class LoadTracker {
     series.forEach(
         (segment, each) -> {
           List<ExpectedDemand> expected = expectations.of(segment);
-          SegmentLoad load =
-              each.load(
-                  cost, amplification.factor(), related, expected, expectations.risk(segment));
+          SegmentLoad load = each.load(cost, amplification.factor(), related, expectations);
           segments.add(load);
           for (int i = 0; i < sums.size(); i++) {
             sums.get(i).add(load.recent().here(), load.ahead().get(i).here(), expected.get(i));
@@ -178,9 +176,10 @@ public final class LoadTracker {
     return LoopLoad.capacityCores(capacity.cpu(), loops.size());
   }
 
-  /** The resources that a forecast demand on one of the measured segments takes. */
+  /** This node's part of a forecast demand on a measured segment, and the resources it takes. */
   public SegmentUse price(int segment, Demand demand) {
-    return Objects.requireNonNull(series.get(segment)).price(demand, cost, amplification.factor());
+    return Objects.requireNonNull(series.get(segment))
+        .price(demand, expectations.readSplit(segment), cost, amplification.factor());
   }
 
   /**

@@ -12,4 +12,19 @@ public record ObservedSegment(
     SegmentMeasure now,
     double processorSeconds,
     double seconds,
-    long untilMillis) {}
+    long untilMillis) {
+
+  /** What was asked in between. */
+  public DemandCount asked() {
+    return now.count().since(before.count());
+  }
+
+  /** The part of the processor time that a part of {@link #asked} took, which is not nothing. */
+  public double processorSecondsOf(DemandCount part) {
+    return processorSeconds * work(part) / work(asked());
+  }
+
+  private double work(DemandCount count) {
+    return WorkCost.work(Demand.of(count, 0, seconds), now.primary()).here();
+  }
+}

@@ -72,23 +72,17 @@ final class SegmentSeries {
     return between;
   }
 
-  /**
-   * What there is to tell of it now.
-   *
-   * @param expected at some moments ahead
-   */
+  /** What there is to tell of it now. */
   SegmentLoad load(
-      WorkCost cost,
-      double amplification,
-      RelatedSegments related,
-      List<ExpectedDemand> expected,
-      double risk) {
+      WorkCost cost, double amplification, RelatedSegments related, Expectations expectations) {
+    List<ExpectedDemand> expected = expectations.of(last.segment());
+    ReadSplit split = expectations.readSplit(last.segment());
     SegmentUse now =
         SegmentUse.of(ofMinute, last, cost).withDiskIo(amplification * ofMinute.bytesWritten());
     List<SegmentUse> ahead = new ArrayList<>(expected.size());
     for (ExpectedDemand each : expected) {
       Demand demand = each.demand();
-      ahead.add(demand == null ? now : price(demand, cost, amplification));
+      ahead.add(demand == null ? now : price(demand, split, cost, amplification));
     }
     return new SegmentLoad(
         last.segment(),
@@ -96,7 +90,7 @@ final class SegmentSeries {
         last.keys(),
         last.bytes(),
         last.keyShares(),
-        risk,
+        expectations.risk(last.segment()),
         related.of(last.segment(), ofMinute.commands()),
         SegmentUse.of(recent, last, cost).withDiskIo(amplification * recent.bytesWritten()),
         now,
@@ -113,15 +107,72 @@ final class SegmentSeries {
     return latest;
   }
 
-  /** The resources that a forecast demand takes. */
-  SegmentUse price(Demand demand, WorkCost cost, double amplification) {
-    return SegmentUse.ofPrimary(withRecentWork(demand), last, cost)
-        .withDiskIo(amplification * bytesWritten(demand));
+  /** This node's part of a forecast demand on all copies, and the resources that it takes. */
+  SegmentUse price(Demand all, ReadSplit split, WorkCost cost, double amplification) {
+    double written = bytesWritten(all);
+    Demand reads = readsOf(all, written, split.backups());
+    Demand own =
+        last.primary()
+            ? withRecentWork(without(all, reads.times(1 - split.asPrimary())))
+            : withAppends(reads.times(split.asBackup()), all.writes(), written);
+    return SegmentUse.of(own, last, cost).withDiskIo(amplification * written);
+  }
+
+  /** The reads of a forecast, with the bytes that its writes do not explain. */
+  private static Demand readsOf(Demand all, double written, int backups) {
+    if (all.reads() <= 0) {
+      return Demand.NONE;
+    }
+    return new Demand(
+        all.reads(),
+        0,
+        0,
+        0,
+        Math.max(0, all.bytesIn() - written),
+        Math.max(0, all.bytesOut() - backups * written),
+        0,
+        new ExtraWork(0, all.extra().evaluationCores() * all.reads() / all.commands(), 0));
+  }
+
+  private static Demand without(Demand all, Demand reads) {
+    ExtraWork extra = all.extra();
+    return new Demand(
+        all.reads() - reads.reads(),
+        all.writes(),
+        all.appends(),
+        all.turnedAway(),
+        all.bytesIn() - reads.bytesIn(),
+        all.bytesOut() - reads.bytesOut(),
+        all.bytesWritten(),
+        new ExtraWork(
+            extra.entries(),
+            Math.max(0, extra.evaluationCores() - reads.extra().evaluationCores()),
+            extra.coordinationCores()));
+  }
+
+  /**
+   * The demand on a backup. The history does not say whether reads or writes took its evaluation
+   * time, so the backup's own recent reads decide, if it had any.
+   */
+  private Demand withAppends(Demand reads, double appends, double written) {
+    double evaluationCores =
+        ofMinute.reads() > 0
+            ? ofMinute.extra().evaluationCores() * reads.reads() / ofMinute.reads()
+            : reads.extra().evaluationCores();
+    return new Demand(
+        reads.reads(),
+        0,
+        appends,
+        0,
+        reads.bytesIn() + written,
+        reads.bytesOut(),
+        written,
+        new ExtraWork(0, evaluationCores, 0));
   }
 
   /** The history gives only a lower bound of a command's work, so recent commands count too. */
   private Demand withRecentWork(Demand forecast) {
-    if (!last.primary() || ofMinute.commands() <= 0) {
+    if (ofMinute.commands() <= 0) {
       return forecast;
     }
     ExtraWork likeRecent = ofMinute.extra().times(forecast.commands() / ofMinute.commands());

@@ -15,15 +15,6 @@ public record SegmentUse(Demand demand, Resources here, Resources asBackup) {
     return new SegmentUse(demand, here, measure.primary() ? asBackup(demand, measure, cost) : here);
   }
 
-  /** By a demand as the primary sees it, whatever the role of this node is. */
-  static SegmentUse ofPrimary(Demand demand, SegmentMeasure measure, WorkCost cost) {
-    if (measure.primary()) {
-      return of(demand, measure, cost);
-    }
-    Resources asBackup = asBackup(demand, measure, cost);
-    return new SegmentUse(demand, asBackup, asBackup);
-  }
-
   /** Every copy stores every write, so disk I/O is the same in both roles. */
   SegmentUse withDiskIo(double bytesPerSecond) {
     return new SegmentUse(

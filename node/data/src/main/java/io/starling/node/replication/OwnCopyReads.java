@@ -27,7 +27,7 @@ final class OwnCopyReads {
     if (reply == null) {
       return false;
     }
-    replica.demand().served(request.arguments(), reply, false);
+    ServedCommands.count(replica.demand(), request, reply, /* mayWrite= */ false);
     context.keyspace().countLookups(view);
     receiver.receive(reply);
     return true;

@@ -6,9 +6,15 @@ import io.starling.forecast.history.HistoryCodec;
 import io.starling.node.history.HistoryMessage;
 import io.starling.node.history.HistoryMessage.HistoryReply;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
+import io.starling.node.history.HistoryMessage.ReadsAnswered;
+import io.starling.node.history.ReadCount;
+import java.util.TreeMap;
 
 /** What nodes tell each other of past load. */
 public final class HistoryMessageCodec {
+  /** Far above any real count, and far below one that overflows a sum. */
+  private static final long COUNT_MAX = 1L << 48;
+
   private HistoryMessageCodec() {}
 
   /** A message, as it is sent. */
@@ -26,8 +32,30 @@ public final class HistoryMessageCodec {
               HistoryToldProto.newBuilder()
                   .setSegment(told.segment())
                   .setHistory(ByteString.copyFrom(told.history())));
+      case ReadsAnswered report -> proto.setReads(encodeReads(report));
     }
     return proto.build().toByteArray();
+  }
+
+  private static ReadsAnsweredProto encodeReads(ReadsAnswered report) {
+    ReadsAnsweredProto.Builder proto = ReadsAnsweredProto.newBuilder();
+    report
+        .reads()
+        .forEach(
+            (segment, reads) ->
+                proto.addAnswered(ReadCountProto.newBuilder().setSegment(segment).setReads(reads)));
+    report
+        .unrecorded()
+        .forEach(
+            (segment, count) ->
+                proto.addUnrecorded(
+                    ReadCountProto.newBuilder()
+                        .setSegment(segment)
+                        .setReads(count.reads())
+                        .setBytesIn(count.bytesIn())
+                        .setBytesOut(count.bytesOut())
+                        .setProcessorNanos(count.processorNanos())));
+    return proto.build();
   }
 
   /**
@@ -52,8 +80,35 @@ public final class HistoryMessageCodec {
           new HistoryReply(
               WriteCodec.segment(proto.getTold().getSegment()),
               bounded(proto.getTold().getHistory()).toByteArray());
+      case READS -> decodeReads(proto.getReads());
       case BODY_NOT_SET -> throw new IllegalArgumentException("empty load history message");
     };
+  }
+
+  private static ReadsAnswered decodeReads(ReadsAnsweredProto proto) {
+    ReadsAnswered report = new ReadsAnswered(new TreeMap<>(), new TreeMap<>());
+    for (ReadCountProto each : proto.getAnsweredList()) {
+      report.reads().put(WriteCodec.segment(each.getSegment()), count(each.getReads()));
+    }
+    for (ReadCountProto each : proto.getUnrecordedList()) {
+      report
+          .unrecorded()
+          .put(
+              WriteCodec.segment(each.getSegment()),
+              new ReadCount(
+                  count(each.getReads()),
+                  count(each.getBytesIn()),
+                  count(each.getBytesOut()),
+                  count(each.getProcessorNanos())));
+    }
+    return report;
+  }
+
+  private static long count(long value) {
+    if (value < 0 || value > COUNT_MAX) {
+      throw new IllegalArgumentException("count of reads out of range: " + value);
+    }
+    return value;
   }
 
   private static long since(HistoryWantedProto wanted) {

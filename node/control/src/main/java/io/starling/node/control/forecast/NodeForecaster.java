@@ -14,6 +14,7 @@ import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.load.Demand;
 import io.starling.node.load.Expectations;
 import io.starling.node.load.ExpectedDemand;
+import io.starling.node.load.ReadSplit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -270,6 +271,11 @@ public final class NodeForecaster implements Expectations {
   @Override
   public List<Integer> momentsSeconds() {
     return moments;
+  }
+
+  @Override
+  public ReadSplit readSplit(int segment) {
+    return histories.readSplit(segment);
   }
 
   @Override

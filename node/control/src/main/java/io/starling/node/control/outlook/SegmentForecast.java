@@ -10,7 +10,7 @@ import java.util.List;
  * The forecast of one segment at the horizons that moves are decided for.
  *
  * @param predictions in commands per second; empty if there is no forecast
- * @param perCommand the resources that one command per second takes
+ * @param perCommand this node's part of one command per second, and the resources that it takes
  * @param marginalShare the part of that CPU cost that each additional command has
  */
 public record SegmentForecast(

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -40,19 +41,42 @@ record SegmentMap(NodeId self, Controller controller, KnownLayout layouts) {
       List<SegmentLayout.Range> ranges,
       int groups) {}
 
-  /** The segments that one node leads. Load and bytes are parallel to {@code segments}. */
+  /**
+   * The segments that one node leads, and the reads that it answers of others. Load and bytes are
+   * parallel to {@code segments}.
+   */
   public record Part(
-      List<Integer> segments, List<Double> load, List<Long> bytes, List<Integer> closed) {}
+      List<Integer> segments,
+      List<Double> load,
+      List<Long> bytes,
+      List<Integer> closed,
+      List<BackupReads> backupReads) {
+    public Part {
+      backupReads = Objects.requireNonNullElse(backupReads, List.of()); // Older nodes tell none.
+    }
+  }
+
+  /** The reads per second that a node answers of a segment that it does not lead. */
+  public record BackupReads(int segment, double perSecond) {}
 
   Part localPart() {
     Map<Integer, Double> rates = new HashMap<>();
+    List<BackupReads> backupReads = new ArrayList<>();
     for (SegmentLoad load : controller.load().load().segments()) {
+      double rate = Rates.rounded(load.recent().demand().commands());
       if (load.primary()) {
-        rates.put(load.segment(), Rates.rounded(load.recent().demand().commands()));
+        rates.put(load.segment(), rate);
+      } else if (rate > 0) {
+        backupReads.add(new BackupReads(load.segment(), rate));
       }
     }
     Part part =
-        new Part(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        new Part(
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            backupReads);
     for (SegmentSnapshot snapshot : controller.input().segments()) {
       if (snapshot.configuration().primary().equals(self)) {
         int segment = snapshot.configuration().segment();
@@ -117,6 +141,7 @@ record SegmentMap(NodeId self, Controller controller, KnownLayout layouts) {
               .filter(segment -> segment < count && primary.get(segment) == reporter)
               .forEach(closed::add);
         });
+    parts.values().forEach(part -> addBackupReads(part, load));
     return new Report(
         count,
         indexes.keySet().stream().map(NodeId::toHex).toList(),
@@ -127,5 +152,14 @@ record SegmentMap(NodeId self, Controller controller, KnownLayout layouts) {
         List.copyOf(closed),
         layout.version() == 0 ? List.of() : layout.ranges(),
         layout.state().getGroupsCount());
+  }
+
+  private static void addBackupReads(Part part, List<Double> load) {
+    for (BackupReads reads : part.backupReads()) {
+      int segment = reads.segment();
+      if (segment < load.size() && load.get(segment) >= 0) {
+        load.set(segment, Rates.rounded(load.get(segment) + reads.perSecond()));
+      }
+    }
   }
 }

@@ -14,6 +14,7 @@ import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
 import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.json.Json;
 import io.starling.node.rpc.CallResult;
 import io.starling.node.rpc.CallResult.Status;
 import io.starling.node.rpc.PeerAction;
@@ -91,13 +92,37 @@ class PartialAnswersTest {
       configurations.learned(new Configuration(segment, 1, all.get(segment), all));
     }
     SegmentMap.Part part =
-        new SegmentMap.Part(List.of(0, 1), List.of(5.0, 6.0), List.of(7L, 8L), List.of(1));
+        new SegmentMap.Part(
+            List.of(0, 1), List.of(5.0, 6.0), List.of(7L, 8L), List.of(1), List.of());
     SegmentMap.Report map =
         SegmentMap.merge(
             configurations, new SegmentLayout(4), List.of(GOOD, SILENT), Map.of(GOOD, part));
     assertEquals(List.of(0, 1, 2, -1), map.primary());
     assertEquals(List.of(5.0, -1.0, -1.0, -1.0), map.load());
     assertEquals(List.of(2, 3), map.closed());
+  }
+
+  @Test
+  void theMapAddsTheReadsOfBackupsAlsoToTheLoadOfAnOlderPrimary() {
+    List<NodeId> all = List.of(GOOD, SILENT, DOWN);
+    configurations.learned(new Configuration(0, 1, GOOD, all));
+    configurations.learned(new Configuration(1, 1, DOWN, all));
+    SegmentMap.Part older =
+        Json.readUnchecked(
+            SegmentMap.Part.class, "{\"segments\":[0],\"load\":[5.0],\"bytes\":[7],\"closed\":[]}");
+    List<SegmentMap.BackupReads> reads =
+        List.of(new SegmentMap.BackupReads(0, 30), new SegmentMap.BackupReads(1, 40));
+    SegmentMap.Part backup =
+        Json.readUnchecked(
+            SegmentMap.Part.class,
+            Json.write(new SegmentMap.Part(List.of(), List.of(), List.of(), List.of(), reads)));
+    SegmentMap.Report map =
+        SegmentMap.merge(
+            configurations,
+            new SegmentLayout(4),
+            List.of(GOOD, SILENT),
+            Map.of(GOOD, older, SILENT, backup));
+    assertEquals(List.of(35.0, -1.0, -1.0, -1.0), map.load());
   }
 
   @Test
