@@ -237,6 +237,8 @@ declare namespace Api {
     toMillis: number;
     factor: number;
     seen: number;
+    reads?: number;
+    writes?: number;
     repeat: string;
     firstSlot: number;
     lastSlot: number;

@@ -1,5 +1,8 @@
 package io.starling.forecast;
 
+import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
+
 /**
  * What a load will be in each of the next steps. Immutable.
  *
@@ -34,6 +37,17 @@ public final class Forecast {
   /** The upper end of the interval so many steps ahead. */
   public double upper(int step) {
     return upper[step - 1];
+  }
+
+  /** The same with a load that is certain to come on top, given for each step. */
+  public Forecast plus(IntToDoubleFunction added) {
+    return new Forecast(plus(mean, added), plus(lower, added), plus(upper, added));
+  }
+
+  private static double[] plus(double[] values, IntToDoubleFunction added) {
+    double[] sums = new double[values.length];
+    Arrays.setAll(sums, i -> values[i] + added.applyAsDouble(i + 1));
+    return sums;
   }
 
   /** All three so many steps ahead. */

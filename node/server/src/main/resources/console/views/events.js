@@ -36,6 +36,13 @@ const COLUMNS = [
         : withHint(factor ? `${factor}×` : "Learned", seen > 0 && `${number(seen)}× last time`),
   },
   {
+    title: "Added load",
+    cell: ({ reads, writes }) =>
+      [reads && `${number(reads)} reads/s`, writes && `${number(writes)} writes/s`]
+        .filter(Boolean)
+        .join(", "),
+  },
+  {
     title: "Applies to",
     kind: "text",
     cell: ({ node, dimension, firstSlot, lastSlot }) =>

@@ -20,9 +20,10 @@ function confirmAction(poller, { path, fields = () => ({}), ...prompt }) {
     ...prompt,
     async submit() {
       const route = typeof path === "string" ? path : path();
-      const toast = h("p", {}, sentence(await perform(route, fields())));
+      const lines = (await perform(route, fields())).trim().split("\n").map(sentence);
+      const toast = h("p", {}, lines.join(" "));
       byId("toast").replaceChildren(toast);
-      setTimeout(() => toast.remove(), TOAST_MILLIS);
+      setTimeout(() => toast.remove(), TOAST_MILLIS * lines.length);
       poller.refresh();
     },
   });

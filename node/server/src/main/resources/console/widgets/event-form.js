@@ -24,17 +24,27 @@ function slotInput(name, value) {
   return h("input", { type: "number", name, value, min: 0, max: SLOTS - 1, required: true });
 }
 
+/** @type {(name: string) => HTMLInputElement} */
+function rateInput(name) {
+  return h("input", { type: "number", name, min: 0, max: 1e9, step: "any" });
+}
+
 /** @param {string} value of a key dimension, such as tenant=42; may be empty */
 export function createEventForm(value) {
   const name = h("input", { name: "name", required: true, autocomplete: "off" });
   const from = timeInput("from", 30);
   const to = timeInput("to", 90);
   const factor = h("input", { type: "number", name: "factor", min: 0, step: "any", value: 2 });
+  const reads = rateInput("reads");
+  const writes = rateInput("writes");
   const repeat = h("select", { name: "repeat" }, ...options(REPEATS));
   const firstSlot = slotInput("first-slot", 0);
   const lastSlot = slotInput("last-slot", SLOTS - 1);
   const dimension = h("input", { name: "dimension", value, autocomplete: "off" });
-  const toggleSlots = () => (firstSlot.disabled = lastSlot.disabled = dimension.value !== "");
+  const toggleSlots = () => {
+    for (const input of [firstSlot, lastSlot, reads, writes])
+      input.disabled = dimension.value !== "";
+  };
   dimension.addEventListener("input", toggleSlots);
   toggleSlots();
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -51,7 +61,12 @@ export function createEventForm(value) {
       repeat: repeat.value,
       ...(dimension.value
         ? { dimension: dimension.value.trim() }
-        : { "first-slot": firstSlot.valueAsNumber, "last-slot": lastSlot.valueAsNumber }),
+        : {
+            "first-slot": firstSlot.valueAsNumber,
+            "last-slot": lastSlot.valueAsNumber,
+            ...(reads.valueAsNumber > 0 ? { reads: reads.valueAsNumber } : {}),
+            ...(writes.valueAsNumber > 0 ? { writes: writes.valueAsNumber } : {}),
+          }),
     };
   }
 
@@ -69,6 +84,8 @@ export function createEventForm(value) {
         "2 doubles the load. If empty, it is learned from events of the same name.",
       ),
       field("Repeats", repeat),
+      field("Added reads per second", reads, "For new load. The factor applies only to the rest."),
+      field("Added writes per second", writes),
       field("First hash slot", firstSlot),
       field("Last hash slot", lastSlot),
     ),

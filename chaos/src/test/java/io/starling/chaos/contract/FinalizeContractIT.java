@@ -22,6 +22,8 @@ import redis.clients.jedis.Jedis;
 class FinalizeContractIT {
   private static final String FINALIZE = "/api/cluster/upgrade-finalize";
   private static final String CONFIRMED = "{'confirm':true}";
+  private static final String RATE_EVENT =
+      "{'name':'launch','from':4102444800000,'to':4102448400000,'reads':1000}";
   private static final String RESERVED_HEX = "f7c19e00b5fe83d9";
 
   private final Release release = new Release(Release.FIXTURES.resolve("8ebb6821"));
@@ -95,12 +97,16 @@ class FinalizeContractIT {
           node.await("four nodes", () -> ((List<?>) node.status().get("nodes")).size() == 4);
           assertFormat(typed.featureLevel() + 1, node);
         }
+        ContractNode.Response early = first.request("/api/event-add", RATE_EVENT);
+        assertEquals(409, early.status());
+        assertTrue(early.body().contains("needs feature level 5"), early.body());
         first.await(
             "the last switch",
             () -> JSON.std.mapFrom(first.call(FINALIZE, CONFIRMED)).get("level").equals(5));
         for (ContractNode node : nodes) {
           assertFinalized(typed, node);
         }
+        assertEquals(200, first.request("/api/event-add", RATE_EVENT).status());
       }
     }
   }

@@ -29,4 +29,25 @@ public final class DemandForecast {
     this.eventPeak = eventPeak;
     this.peakAhead = peakAhead;
   }
+
+  private DemandForecast(DemandForecast usual, double eventPeak, double peakAhead) {
+    this.resource = usual.resource;
+    this.atLead = usual.atLead;
+    this.reactive = usual.reactive;
+    this.eventPeak = eventPeak;
+    this.peakAhead = peakAhead;
+  }
+
+  /**
+   * The same with the load that events add within one and two lead times.
+   *
+   * @param running what they add now; the demand is taken to include it, as far as it can
+   */
+  DemandForecast plus(double demand, double running, double withinLead, double withinTwo) {
+    double base = Math.max(eventPeak, demand) - Math.min(demand, running);
+    return new DemandForecast(
+        this,
+        withinLead > 0 ? base + withinLead : eventPeak,
+        withinTwo > 0 ? Math.max(peakAhead, base + withinTwo) : peakAhead);
+  }
 }

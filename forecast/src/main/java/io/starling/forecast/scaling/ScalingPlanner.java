@@ -1,11 +1,13 @@
 package io.starling.forecast.scaling;
 
 import io.starling.forecast.shed.Resource;
+import io.starling.forecast.shed.ResourceVector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Decides how many nodes a cluster should have: a {@link DemandForecaster} for each resource that
@@ -48,11 +50,28 @@ public final class ScalingPlanner {
    * no node for one scale-in delay.
    */
   public ScalingPlan plan(long nowMillis, ScalingInput input) {
+    return plan(nowMillis, input, time -> ResourceVector.ZERO);
+  }
+
+  /**
+   * The same, with events that add load and do not multiply it.
+   *
+   * @param addedWithin the most that they add to the cluster between now and so much later
+   */
+  public ScalingPlan plan(
+      long nowMillis, ScalingInput input, Function<Duration, ResourceVector> addedWithin) {
+    ResourceVector running = addedWithin.apply(Duration.ZERO);
+    ResourceVector near = addedWithin.apply(rule.lead());
+    ResourceVector far = addedWithin.apply(rule.lead().multipliedBy(ScalingRule.LOOK_AHEAD_LEADS));
     List<DemandForecast> forecasts = new ArrayList<>();
     forecasters.forEach(
-        (resource, forecaster) ->
-            forecasts.add(
-                forecaster.forecast(nowMillis, input.load().get(resource), input.events())));
+        (resource, forecaster) -> {
+          double demand = input.load().get(resource);
+          forecasts.add(
+              forecaster
+                  .forecast(nowMillis, demand, input.events())
+                  .plus(demand, running.get(resource), near.get(resource), far.get(resource)));
+        });
     return decider.decide(nowMillis, input, forecasts);
   }
 }

@@ -175,6 +175,7 @@ public final class Controller {
   public boolean isIdle(Now now) {
     boolean hasWork =
         load.servesCommands()
+            || load.forecaster().expectsAddedLoad()
             || isMoving()
             || !balancer.isSettled(now.monotonicNanos())
             || placement.own() != NodeLifecycle.STAYS

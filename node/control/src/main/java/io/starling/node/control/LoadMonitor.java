@@ -1,5 +1,6 @@
 package io.starling.node.control;
 
+import io.starling.forecast.model.ShortTermModel.Prediction;
 import io.starling.node.chains.RelatedSegments;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.forecast.ForecasterSettings;
@@ -10,9 +11,11 @@ import io.starling.node.control.outlook.SegmentForecast;
 import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.load.LoadTracker;
 import io.starling.node.load.NodeLoad;
+import io.starling.node.load.RequestPrices;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.load.SegmentUse;
 import io.starling.node.replication.protocol.Now;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -108,10 +111,12 @@ public final class LoadMonitor {
 
   private SegmentForecast forecastOf(int segment, long wallMillis) {
     SegmentUse command = tracker.price(segment, forecaster.typicalCommand(segment));
+    List<Prediction> predictions = forecaster.predict(segment, wallMillis);
     return new SegmentForecast(
-        forecaster.predict(segment, wallMillis),
+        predictions,
         command,
-        tracker.marginalShare(segment, command.demand()));
+        tracker.marginalShare(segment, command.demand()),
+        forecaster.added(segment, predictions, wallMillis).stream().map(prices()::use).toList());
   }
 
   /**
@@ -127,7 +132,8 @@ public final class LoadMonitor {
     double commands = ownPart > 0 ? own / ownPart : 0;
     double peak = forecaster.peakCommands(segment, commands, wallMillis);
     return (Math.min(peak, commands) + forecast.marginalShare() * Math.max(0, peak - commands))
-        * forecast.perCommand().here().cpu();
+            * forecast.perCommand().here().cpu()
+        + forecast.added().stream().mapToDouble(use -> use.here().cpu()).max().orElse(0);
   }
 
   private SortedSet<Integer> primaries() {
@@ -165,6 +171,11 @@ public final class LoadMonitor {
   /** The current and forecast load. */
   public NodeLoad load() {
     return tracker.load();
+  }
+
+  /** What further reads and writes cost. */
+  public RequestPrices prices() {
+    return tracker.prices();
   }
 
   /** The CPU time of the smallest command. */

@@ -3,12 +3,14 @@ package io.starling.node.events;
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.node.events.EventTarget.Slots;
+import io.starling.node.load.RequestRate;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -36,7 +38,9 @@ public final class EventRegistry {
           .thenComparingDouble(planned -> planned.event().factor())
           .thenComparing(PlannedEvent::repetition)
           .thenComparingInt(planned -> planned.slots().first())
-          .thenComparingInt(planned -> planned.slots().last());
+          .thenComparingInt(planned -> planned.slots().last())
+          .thenComparingDouble(planned -> planned.rate().reads())
+          .thenComparingDouble(planned -> planned.rate().writes());
 
   /** Of what nodes have seen, the latest counts, and of one event what was worst. */
   private static final Comparator<SeenEffect> SIGHTS =
@@ -118,7 +122,8 @@ public final class EventRegistry {
                         each.target(),
                         false,
                         changedAtMillis,
-                        each.seen())),
+                        each.seen(),
+                        each.rate())),
                 nowMillis);
       }
     }
@@ -179,13 +184,7 @@ public final class EventRegistry {
 
   /** The occurrences of the events with a matching target, with their learned factors. */
   public List<KnownEvent> of(Predicate<EventTarget> matches, long nowMillis) {
-    TreeMap<Series, SeenEffect> seen = new TreeMap<>(Series.ORDER);
-    for (PlannedEvent each : events.values()) {
-      SeenEffect effect = each.seen();
-      if (effect != null) {
-        seen.merge(Series.of(each), effect, BinaryOperator.maxBy(SIGHTS));
-      }
-    }
+    TreeMap<Series, SeenEffect> seen = seenEffects();
     return events.values().stream()
         .filter(each -> !each.removed())
         .filter(each -> matches.test(each.target()))
@@ -196,6 +195,51 @@ public final class EventRegistry {
                   .map(event -> effect == null ? event : event.remembering(effect.factor()));
             })
         .toList();
+  }
+
+  private TreeMap<Series, SeenEffect> seenEffects() {
+    TreeMap<Series, SeenEffect> seen = new TreeMap<>(Series.ORDER);
+    for (PlannedEvent each : events.values()) {
+      SeenEffect effect = each.seen();
+      if (effect != null) {
+        seen.merge(Series.of(each), effect, BinaryOperator.maxBy(SIGHTS));
+      }
+    }
+    return seen;
+  }
+
+  /** An event's declared or learned factor; empty if it has neither. */
+  public OptionalDouble factorOf(PlannedEvent planned) {
+    if (planned.event().isStrengthKnown()) {
+      return OptionalDouble.of(planned.event().factor());
+    }
+    SeenEffect seen = seenEffects().get(Series.of(planned));
+    return seen == null ? OptionalDouble.empty() : OptionalDouble.of(seen.factor());
+  }
+
+  /** What the slot events that cover a moment do. An unknown factor counts as 1. */
+  public List<SlotChange> changesAt(long millis) {
+    return events.values().stream()
+        .filter(each -> !each.removed() && !each.isExtended() && each.covers(millis))
+        .map(each -> new SlotChange(each.slots(), factorOf(each).orElse(1), each.rate()))
+        .toList();
+  }
+
+  /** The part of the announced rates that falls on an inclusive range of slots. */
+  public RateSchedule rates(int firstSlot, int lastSlot, long nowMillis) {
+    List<RateSchedule.Period> periods = new ArrayList<>();
+    for (PlannedEvent each : events.values()) {
+      RequestRate rate = each.rate().times(each.slots().shareIn(firstSlot, lastSlot));
+      if (!each.removed() && !rate.isNone()) {
+        for (KnownEvent time :
+            each.between(nowMillis - REPORTED_MILLIS, nowMillis + REPORTED_MILLIS)) {
+          periods.add(
+              new RateSchedule.Period(
+                  time.fromMillis(), time.toMillis(), rate.reads(), rate.writes()));
+        }
+      }
+    }
+    return new RateSchedule(periods);
   }
 
   /** The maintenance windows that overlap a period, by start time. */
@@ -274,7 +318,10 @@ public final class EventRegistry {
                   each.changedAtMillis(),
                   each.repetition(),
                   each.seen());
-      crc.update((text + each.target().identity()).getBytes(StandardCharsets.UTF_8));
+      // Without a rate, the text is that of earlier releases.
+      RequestRate rate = each.rate();
+      String added = rate.isNone() ? "" : " " + rate.reads() + " " + rate.writes();
+      crc.update((text + each.target().identity() + added).getBytes(StandardCharsets.UTF_8));
     }
     return crc.getValue();
   }

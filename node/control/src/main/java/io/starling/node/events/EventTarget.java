@@ -25,6 +25,12 @@ public sealed interface EventTarget {
       return "";
     }
 
+    /** The share of these slots that lie in another inclusive range. */
+    double shareIn(int firstSlot, int lastSlot) {
+      int common = Math.min(last, lastSlot) - Math.max(first, firstSlot) + 1;
+      return Math.max(0, common) / (last - first + 1.0);
+    }
+
     boolean overlaps(int firstSlot, int lastSlot) {
       return first <= lastSlot && last >= firstSlot;
     }

@@ -4,8 +4,10 @@ import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.node.events.EventTarget.Maintenance;
 import io.starling.node.events.EventTarget.Slots;
+import io.starling.node.load.RequestRate;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param removed whether it was taken back
  * @param changedAtMillis when an operator last said something of it; the last word counts
  * @param seen what it did when it was last there; null if nobody has seen it
+ * @param rate what it adds, spread evenly over its slots; its factor does not multiply this
  */
 public record PlannedEvent(
     KnownEvent event,
@@ -25,10 +28,13 @@ public record PlannedEvent(
     EventTarget target,
     boolean removed,
     long changedAtMillis,
-    @Nullable SeenEffect seen) {
+    @Nullable SeenEffect seen,
+    RequestRate rate) {
 
   private static final int KIND_LENGTH_MAX = 100;
   private static final int FACTOR_MAX = 1_000;
+  private static final int RATE_MAX = 1_000_000_000;
+  private static final Duration INTERVAL_MAX = Duration.ofDays(367);
 
   public PlannedEvent {
     if (target instanceof Maintenance && event.isStrengthKnown()) {
@@ -39,6 +45,7 @@ public record PlannedEvent(
           "the factor must be above 0 and at most %,d, not %s"
               .formatted(FACTOR_MAX, event.factor()));
     }
+    checkRate(rate, target);
     if (event.kind().isBlank() || event.kind().length() > KIND_LENGTH_MAX) {
       throw new IllegalArgumentException(
           "the name must have 1 to " + KIND_LENGTH_MAX + " characters");
@@ -46,6 +53,17 @@ public record PlannedEvent(
     if (!repetition.leavesTimeFor(Duration.ofMillis(event.toMillis() - event.fromMillis()))) {
       throw new IllegalArgumentException("the event is too long for its repeat interval");
     }
+  }
+
+  /** An event that adds no rate. */
+  public PlannedEvent(
+      KnownEvent event,
+      Repetition repetition,
+      EventTarget target,
+      boolean removed,
+      long changedAtMillis,
+      @Nullable SeenEffect seen) {
+    this(event, repetition, target, removed, changedAtMillis, seen, RequestRate.NONE);
   }
 
   /** An event for a range of slots. */
@@ -66,6 +84,26 @@ public record PlannedEvent(
     this(event, Repetition.NONE, firstSlot, lastSlot, removed, changedAtMillis, null);
   }
 
+  /**
+   * Checks that an event for a target may have a rate.
+   *
+   * @throws IllegalArgumentException if not
+   */
+  public static void checkRate(RequestRate rate, EventTarget target) {
+    checkRange("reads", rate.reads());
+    checkRange("writes", rate.writes());
+    if (!rate.isNone() && !(target instanceof Slots)) {
+      throw new IllegalArgumentException("only an event for hash slots can have reads and writes");
+    }
+  }
+
+  private static void checkRange(String name, double perSecond) {
+    if (!(perSecond >= 0 && perSecond <= RATE_MAX)) {
+      throw new IllegalArgumentException(
+          "%s a second must be from 0 to %,d, not %s".formatted(name, RATE_MAX, perSecond));
+    }
+  }
+
   /** Whether its target is not a slot range. Older nodes never see such events. */
   public boolean isExtended() {
     return !(target instanceof Slots);
@@ -78,12 +116,12 @@ public record PlannedEvent(
 
   /** The same, taken back. */
   PlannedEvent takenBack(long nowMillis) {
-    return new PlannedEvent(event, repetition, target, true, nowMillis, seen);
+    return new PlannedEvent(event, repetition, target, true, nowMillis, seen, rate);
   }
 
   /** The same with what it did. */
   PlannedEvent withSeen(@Nullable SeenEffect effect) {
-    return new PlannedEvent(event, repetition, target, removed, changedAtMillis, effect);
+    return new PlannedEvent(event, repetition, target, removed, changedAtMillis, effect, rate);
   }
 
   /** Its maintenance windows that overlap a period; none if it is a load event or was removed. */
@@ -98,6 +136,21 @@ public record PlannedEvent(
                     each.kind(), maintenance.node(), each.fromMillis(), each.toMillis()))
         .filter(window -> window.overlaps(fromMillis, untilMillis))
         .toList();
+  }
+
+  /** When it next begins after a moment; empty if it never does. */
+  public OptionalLong nextStart(long afterMillis) {
+    long from = Math.max(afterMillis + 1, event.fromMillis());
+    return between(from, from + INTERVAL_MAX.toMillis()).stream()
+        .mapToLong(KnownEvent::fromMillis)
+        .filter(start -> start > afterMillis)
+        .findFirst();
+  }
+
+  /** Whether it is going on at a moment. */
+  public boolean covers(long millis) {
+    return between(millis - (event.toMillis() - event.fromMillis()), millis + 1).stream()
+        .anyMatch(each -> each.covers(millis));
   }
 
   /** Whether it will not come again. */

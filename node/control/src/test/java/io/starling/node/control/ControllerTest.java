@@ -3,6 +3,7 @@ package io.starling.node.control;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.risk.FailureModel;
 import io.starling.forecast.risk.NodeHealth;
 import io.starling.forecast.shed.Placement;
@@ -11,6 +12,7 @@ import io.starling.forecast.shed.Strategy;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.Endpoints;
+import io.starling.gossip.status.LoadOutlook;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
@@ -25,6 +27,7 @@ import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationSettings;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.load.DemandCount;
 import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.KeyShares;
@@ -143,6 +146,24 @@ class ControllerTest {
   }
 
   @Test
+  void anAnnouncedRateEndsIdlenessAndIsForecastForASegmentWithoutLoad() {
+    long start = becomeIdle();
+    node.rates =
+        new RateSchedule(
+            List.of(new RateSchedule.Period(start + 600_000, start + 800_000, 50_000, 10_000)));
+    tickAt(start + 1000);
+    assertEquals(FULL_ROUND, tickAt(start + 2000));
+
+    // A write counts as two reads, and each read as 8 microseconds.
+    List<LoadOutlook.Estimate> estimates = node.published.load().outlook().estimates();
+    assertEquals(0, estimates.get(1).cpu(), "in 5 minutes");
+    assertEquals(0.57, estimates.get(2).cpu(), 0.01, "in 15 minutes");
+    assertEquals(0, estimates.get(3).cpu(), "in 60 minutes");
+    assertEquals(0.57, node.published.load().ahead().getFirst().cpu(), 0.01);
+    assertEquals(0.1, controller.balancer().outlook().of(0, true).mean(2, 0), 0.01, "a backup");
+  }
+
+  @Test
   void theLoadOfAPeerEndsIdleness() {
     long start = becomeIdle();
     NodeReport idle = node.peerReport;
@@ -192,6 +213,7 @@ class ControllerTest {
     NodeReport peerReport;
     long commands;
     long reads;
+    RateSchedule rates = RateSchedule.NONE;
 
     @Override
     public List<Member> members() {
@@ -224,7 +246,27 @@ class ControllerTest {
 
     @Override
     public Announcements announcements() {
-      return segment -> List.of();
+      return new Announcements() {
+        @Override
+        public List<KnownEvent> of(int segment) {
+          return List.of();
+        }
+
+        @Override
+        public RateSchedule rates() {
+          return rates;
+        }
+
+        @Override
+        public RateSchedule rates(int segment) {
+          return rates;
+        }
+
+        @Override
+        public long edition() {
+          return rates.periods().size();
+        }
+      };
     }
 
     @Override

@@ -43,7 +43,7 @@ final class AheadSum {
    * @param then what is foreseen, or else what it was in the last minute: a burst does not last
    */
   void add(Resources now, Resources then, ExpectedDemand expected) {
-    foreseen |= expected.demand() != null;
+    foreseen |= expected.demand() != null || !expected.added().isNone();
     cpu.add(now.cpu(), then.cpu(), expected.margin());
     network.add(now.network(), then.network(), expected.margin());
     diskIo.add(now.diskIo(), then.diskIo(), expected.margin());

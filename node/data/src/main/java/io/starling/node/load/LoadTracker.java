@@ -40,6 +40,7 @@ public final class LoadTracker {
   private volatile NodeLoad load = NodeLoad.UNKNOWN;
   private volatile double commandsPerSecond;
   private volatile double unitSeconds;
+  private volatile RequestPrices prices = RequestPrices.TYPICAL;
 
   /** A book that tells nobody of single measures, and expects that all stays as it is. */
   public LoadTracker() {
@@ -71,6 +72,11 @@ public final class LoadTracker {
   /** Processor time of a read of a small value, as it was learned; any thread. */
   public double unitSeconds() {
     return unitSeconds;
+  }
+
+  /** What further reads and writes cost; any thread. */
+  public RequestPrices prices() {
+    return prices;
   }
 
   /**
@@ -121,7 +127,7 @@ public final class LoadTracker {
     series.forEach(
         (segment, each) -> {
           List<ExpectedDemand> expected = expectations.of(segment);
-          SegmentLoad load = each.load(cost, amplification.factor(), related, expectations);
+          SegmentLoad load = each.load(cost, amplification.factor(), prices, related, expectations);
           segments.add(load);
           for (int i = 0; i < sums.size(); i++) {
             sums.get(i).add(load.recent().here(), load.ahead().get(i).here(), expected.get(i));
@@ -291,6 +297,7 @@ public final class LoadTracker {
     }
     commandsPerSecond = commands;
     unitSeconds = cost.seconds(1);
+    prices = RequestPrices.measured(cost, amplification);
     series.keySet().retainAll(held);
   }
 

@@ -74,7 +74,11 @@ final class SegmentSeries {
 
   /** What there is to tell of it now. */
   SegmentLoad load(
-      WorkCost cost, double amplification, RelatedSegments related, Expectations expectations) {
+      WorkCost cost,
+      double amplification,
+      RequestPrices prices,
+      RelatedSegments related,
+      Expectations expectations) {
     List<ExpectedDemand> expected = expectations.of(last.segment());
     ReadSplit split = expectations.readSplit(last.segment());
     SegmentUse now =
@@ -82,7 +86,8 @@ final class SegmentSeries {
     List<SegmentUse> ahead = new ArrayList<>(expected.size());
     for (ExpectedDemand each : expected) {
       Demand demand = each.demand();
-      ahead.add(demand == null ? now : price(demand, split, cost, amplification));
+      SegmentUse usual = demand == null ? now : price(demand, split, cost, amplification);
+      ahead.add(prices.addTo(usual, each.added(), last.primary()));
     }
     return new SegmentLoad(
         last.segment(),

@@ -15,6 +15,9 @@ public final class WriteAmplification {
   /** A 4 KiB page for a 16-byte entry. Anything beyond it is taken for background I/O. */
   private static final double MAX = 256;
 
+  /** In bytes a second. Below it, background writes dominate the measured factor. */
+  private static final double TELLING_PAYLOAD = 100_000;
+
   /** Pages are dirtied in bursts, so seconds would be too short. */
   private static final Smoothing WINDOW = new Smoothing(Duration.ofMinutes(2));
 
@@ -37,6 +40,11 @@ public final class WriteAmplification {
       diskRate = Smoothing.towards(diskRate, Math.min(disk, MAX * payload), share);
     }
     skip = false;
+  }
+
+  /** The factor for writes that are yet to come. */
+  double marginalFactor() {
+    return payloadRate >= TELLING_PAYLOAD ? factor() : NOMINAL;
   }
 
   double factor() {

@@ -120,7 +120,8 @@ public final class LoadActions {
                 step.stepSeconds(),
                 columns.series(history, step, first, last),
                 segment == null ? List.of() : network(segment),
-                segment == null ? List.of() : events.of(segment).stream().map(Event::of).toList())
+                segment == null ? List.of() : events.of(segment).stream().map(Event::of).toList(),
+                segment == null ? List.of() : events.rates(segment).periods())
             .toJson());
   }
 

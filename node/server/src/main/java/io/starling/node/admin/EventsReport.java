@@ -3,6 +3,7 @@ package io.starling.node.admin;
 import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ public record EventsReport(List<EventReport> events) {
    * @param lastSlot of those whose load changes
    * @param dimension the value whose load changes, such as tenant=42; null for other events
    * @param node the id of the node under maintenance; null for other events
+   * @param reads that it adds a second
+   * @param writes that it adds a second
    */
   public record EventReport(
       String name,
@@ -40,7 +43,15 @@ public record EventsReport(List<EventReport> events) {
       int firstSlot,
       int lastSlot,
       @Nullable String dimension,
-      @Nullable String node) {}
+      @Nullable String node,
+      Double reads,
+      Double writes) {
+    /** Earlier releases send no rates. */
+    public EventReport {
+      reads = Objects.requireNonNullElse(reads, 0.0);
+      writes = Objects.requireNonNullElse(writes, 0.0);
+    }
+  }
 
   /** As JSON. */
   public String toJson() {

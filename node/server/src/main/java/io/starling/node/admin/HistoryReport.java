@@ -1,6 +1,7 @@
 package io.starling.node.admin;
 
 import io.starling.forecast.calendar.KnownEvent;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param stepSeconds how long each is
  * @param network how much the network that this node trains counts when it foresees the segment
  * @param events that were announced for the segment, past ones too
+ * @param rates the reads and writes a second that these add to the segment
  */
 public record HistoryReport(
     String node,
@@ -24,12 +26,26 @@ public record HistoryReport(
     int stepSeconds,
     List<Series> series,
     List<NetworkShare> network,
-    List<Event> events) {
+    List<Event> events,
+    List<RateSchedule.Period> rates) {
 
   public HistoryReport {
     series = List.copyOf(series);
     network = List.copyOf(network);
     events = List.copyOf(Objects.requireNonNullElse(events, List.of())); // Older nodes tell none.
+    rates = List.copyOf(Objects.requireNonNullElse(rates, List.of()));
+  }
+
+  /** A report without added rates. */
+  public HistoryReport(
+      String node,
+      @Nullable Integer segment,
+      long startMillis,
+      int stepSeconds,
+      List<Series> series,
+      List<NetworkShare> network,
+      List<Event> events) {
+    this(node, segment, startMillis, stepSeconds, series, network, events, List.of());
   }
 
   /** A {@link KnownEvent} as JSON can hold it: what is unknown is 0. */

@@ -19,13 +19,15 @@ import io.starling.node.events.EventExchange;
 import io.starling.node.events.EventMessage.EventsReply;
 import io.starling.node.events.EventRegistry;
 import io.starling.node.events.EventTarget;
-import io.starling.node.events.EventTarget.Slots;
 import io.starling.node.events.MaintenanceWindow;
 import io.starling.node.events.PlannedEvent;
-import io.starling.node.events.Repetition;
+import io.starling.node.events.RateSchedule;
+import io.starling.node.events.SlotChange;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.loop.DiskThread;
 import io.starling.node.wire.EventCodec;
 import io.starling.node.wire.PeerKind;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -43,12 +46,17 @@ import java.util.stream.Stream;
 
 /** Stores announced events in the metadata and gossips them to the other nodes. */
 public final class EventService implements Announcements {
+  /** Why a cluster takes no event with a rate yet. */
+  public static final String RATE_REFUSAL =
+      NodeLevel.refusal("an event with reads or writes", FeatureLevel.RESTORABLE);
+
   private static final String RECORD = "events";
   private static final int RUNS_TO_COMPARE = 5;
 
   private final NodeId self;
   private final InstantSource clock;
   private final KnownLayout layouts;
+  private final NodeLevel level;
   private final MetadataStore metadata;
   private final DiskThread diskThread;
   private final EventRegistry registry = new EventRegistry();
@@ -69,6 +77,7 @@ public final class EventService implements Announcements {
     this.clock = clock;
     this.self = self;
     this.layouts = layouts;
+    this.level = disk.level();
     this.metadata = disk.metadata();
     this.diskThread = disk.thread();
     this.control = control;
@@ -105,6 +114,28 @@ public final class EventService implements Announcements {
     return Stream.concat(
             bySlot.stream(), dimensionEvents.of(segment, fromMillis, untilMillis).stream())
         .toList();
+  }
+
+  @Override
+  public RateSchedule rates() {
+    return registry.rates(0, HashSlot.COUNT - 1, clock.millis());
+  }
+
+  @Override
+  public RateSchedule rates(int segment) {
+    return layouts.get().rangesOf(segment).stream()
+        .map(slots -> registry.rates(slots.first(), slots.end() - 1, clock.millis()))
+        .reduce(RateSchedule.NONE, RateSchedule::plus);
+  }
+
+  /** See {@link EventRegistry#changesAt}. Control thread only. */
+  public List<SlotChange> changesAt(long millis) {
+    return registry.changesAt(millis);
+  }
+
+  /** See {@link EventRegistry#factorOf}. Control thread only. */
+  public OptionalDouble factorOf(PlannedEvent planned) {
+    return registry.factorOf(planned);
   }
 
   /** The events that name a value of one of these dimensions. */
@@ -171,9 +202,13 @@ public final class EventService implements Announcements {
   }
 
   private Outcome restore(List<PlannedEvent> saved) {
-    List<PlannedEvent> refused = registry.restore(saved, clock.millis());
+    List<PlannedEvent> allowed = saved.stream().filter(this::isAllowed).toList();
+    List<PlannedEvent> refused = registry.restore(allowed, clock.millis());
     keep();
     exchange.broadcast(others);
+    if (refused.isEmpty() && allowed.size() < saved.size()) {
+      return new Refused(RATE_REFUSAL);
+    }
     return refused.isEmpty()
         ? new Done("restored")
         : new Refused(
@@ -181,6 +216,11 @@ public final class EventService implements Announcements {
                 .formatted(
                     EventRegistry.EVENTS_MAX,
                     refused.stream().map(each -> each.event().kind()).distinct().toList()));
+  }
+
+  /** Earlier releases would drop a rate, and relay the event without it. */
+  private boolean isAllowed(PlannedEvent planned) {
+    return planned.rate().isNone() || level.current() >= FeatureLevel.RESTORABLE;
   }
 
   /** Compares with another node now and then; once a second. */
@@ -196,7 +236,7 @@ public final class EventService implements Announcements {
     ControlTurn turn = new ControlTurn(control);
     TreeMap<String, AdminAction> actions = new TreeMap<>();
     actions.put("events", turn.of(parameters -> new Done(report().toJson())));
-    actions.put("event-add", addAction(EventService::slots));
+    actions.put("event-add", addAction(EventParameters::slots));
     actions.put("event-remove", barrier.durably(turn.of(this::remove)));
     return actions;
   }
@@ -234,20 +274,9 @@ public final class EventService implements Announcements {
         planned.target() instanceof EventTarget.Dimension(String name, String value)
             ? name + "=" + value
             : null,
-        planned.target() instanceof EventTarget.Maintenance(NodeId node) ? node.toHex() : null);
-  }
-
-  private static Slots slots(Map<String, String> parameters) {
-    if (parameters.containsKey("dimension")) {
-      throw new IllegalArgumentException("use dimension-event-add for a dimension");
-    }
-    if (parameters.containsKey("node")) {
-      throw new IllegalArgumentException("use maintenance-add for a node");
-    }
-    return new Slots(
-        Integer.parseInt(parameters.getOrDefault("first-slot", "0")),
-        Integer.parseInt(
-            parameters.getOrDefault("last-slot", Integer.toString(HashSlot.COUNT - 1))));
+        planned.target() instanceof EventTarget.Maintenance(NodeId node) ? node.toHex() : null,
+        planned.rate().reads(),
+        planned.rate().writes());
   }
 
   private Outcome add(
@@ -259,32 +288,14 @@ public final class EventService implements Announcements {
       return new Refused(
           EventRegistry.EVENTS_MAX + " upcoming events is the limit; remove one first");
     }
-    EventTarget parsed;
-    try {
-      parsed = target.apply(parameters);
-    } catch (IllegalArgumentException invalid) {
-      return new Refused("invalid event: " + invalid.getMessage());
-    }
     PlannedEvent planned;
     try {
-      String factor = parameters.get("factor");
-      planned =
-          new PlannedEvent(
-              new KnownEvent(
-                  parameters.getOrDefault("name", ""),
-                  Long.parseLong(parameters.getOrDefault("from", "")),
-                  Long.parseLong(parameters.getOrDefault("to", "")),
-                  factor == null ? KnownEvent.UNKNOWN : Double.parseDouble(factor)),
-              Repetition.valueOf(
-                  parameters.getOrDefault("repeat", "none").toUpperCase(Locale.ROOT)),
-              parsed,
-              /* removed= */ false,
-              now,
-              /* seen= */ null);
-    } catch (IllegalArgumentException malformed) {
-      return new Refused(
-          "invalid event (expected name, and from and to in Unix milliseconds): "
-              + malformed.getMessage());
+      planned = EventParameters.parse(parameters, target, now);
+    } catch (IllegalArgumentException invalid) {
+      return new Refused(String.valueOf(invalid.getMessage()));
+    }
+    if (!isAllowed(planned)) {
+      return new Refused(RATE_REFUSAL);
     }
     Optional<String> refusal = objection.apply(planned);
     if (refusal.isPresent()) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 public enum PeerAction {
   MOVES("moves", false),
   SEGMENTS("segments", false),
+  SEGMENT_COSTS("segment-costs", false),
   HISTORY("history", false),
   HOT_KEYS("hotkeys", false),
   DIMENSION_COUNTS("dimension-counts", false),

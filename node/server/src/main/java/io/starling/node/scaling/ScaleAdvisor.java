@@ -10,6 +10,10 @@ import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.ResourceVector;
 import io.starling.gossip.status.Resources;
 import io.starling.node.admin.ScaleReport;
+import io.starling.node.events.RateSchedule;
+import io.starling.node.load.LoadView;
+import io.starling.node.load.RequestPrices;
+import io.starling.node.load.RequestRate;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -40,6 +44,7 @@ public final class ScaleAdvisor {
   private long coveredMillis;
   private long sampledMillis;
   private boolean wasStarting;
+  private volatile double usableCpuShare = 1;
   private @Nullable Import imported;
 
   private record Import(RequestHistory requests, RequestCost cost) {}
@@ -68,6 +73,16 @@ public final class ScaleAdvisor {
 
   /** Takes a sample. While a part of the cluster is unknown, the advice is never to shrink. */
   public ScaleReport advise(ClusterDemand demand, Members members, long nowMillis) {
+    return advise(demand, RateSchedule.NONE, RequestPrices.TYPICAL, members, nowMillis);
+  }
+
+  /** The same, with the reads and writes that events add to the cluster. */
+  public ScaleReport advise(
+      ClusterDemand demand,
+      RateSchedule rates,
+      RequestPrices prices,
+      Members members,
+      long nowMillis) {
     boolean complete = demand.reports().size() >= members.live() && !members.starting();
     if (complete && members.absent() < members.live()) {
       history.record(nowMillis, demand.load());
@@ -83,6 +98,7 @@ public final class ScaleAdvisor {
     int size = members.live() + members.absent();
     ResourceVector capacity = usableCapacity(demand);
     double cores = demand.meanCapacity().cpu();
+    usableCpuShare = cores > 0 ? capacity.cpu() / cores : 1;
     Duration lead = updateLead(demand);
     double leadSeconds = (double) lead.toSeconds();
     ScalingInput input =
@@ -90,10 +106,17 @@ public final class ScaleAdvisor {
             size,
             members.maintenance().size(),
             capacity,
-            recent.smooth(demand.withWaiting(cores > 0 ? capacity.cpu() / cores : 0)),
+            recent.smooth(demand.withWaiting(usableCpuShare)),
             demand.growthWithin(leadSeconds).times(1 / leadSeconds),
             demand.events(nowMillis));
-    ScalingPlan plan = planner.plan(nowMillis, input);
+    ScalingPlan plan =
+        planner.plan(
+            nowMillis,
+            input,
+            time -> {
+              RequestRate added = rates.highest(nowMillis, nowMillis + time.toMillis());
+              return LoadView.vector(prices.total(added, rule.nodesMin()), 0);
+            });
     Size advised =
         new Size(
                 plan.wanted(),
@@ -189,6 +212,11 @@ public final class ScaleAdvisor {
         + (imported == null || imported.cost().isKnown()
             ? ""
             : "; imported history counts after similar load has been measured");
+  }
+
+  /** The share of a node's CPU that lasting overhead leaves to its segments. Thread-safe. */
+  public double usableCpuShare() {
+    return usableCpuShare;
   }
 
   /** The time that has been recorded in this history, on whichever nodes. */

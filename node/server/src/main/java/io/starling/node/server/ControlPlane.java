@@ -110,7 +110,8 @@ final class ControlPlane {
             loop,
             picture,
             localActions(),
-            new HistoryBackup.Demand(scaleAdvice::export, scaleAdvice::restore));
+            new HistoryBackup.Demand(scaleAdvice::export, scaleAdvice::restore),
+            scaleAdvice::usableCpuShare);
   }
 
   ControlLoop loop() {

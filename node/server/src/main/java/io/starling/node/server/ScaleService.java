@@ -13,6 +13,7 @@ import io.starling.node.control.Controller;
 import io.starling.node.controlloop.ControlLoop;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.events.MaintenanceWindow;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.platform.Threads;
 import io.starling.node.rpc.CallResult;
@@ -69,7 +70,11 @@ final class ScaleService implements AdminAction {
   private volatile @Nullable ScaleReport report;
 
   private record Sample(
-      ClusterDemand demand, List<NodeId> live, int absent, List<String> maintenance) {}
+      ClusterDemand demand,
+      RateSchedule rates,
+      List<NodeId> live,
+      int absent,
+      List<String> maintenance) {}
 
   ScaleService(NodeParts parts, ControlLoop loop) {
     this.parts = parts;
@@ -135,6 +140,7 @@ final class ScaleService implements AdminAction {
     Sample sample =
         new Sample(
             new ClusterDemand(reports, parts.quota().limit().evicts()),
+            loop.events().rates(),
             live,
             absent,
             maintenance(live, parts.clock().millis()));
@@ -167,6 +173,8 @@ final class ScaleService implements AdminAction {
     report =
         advisor.advise(
             sample.demand(),
+            sample.rates(),
+            loop.controller().load().prices(),
             new ScaleAdvisor.Members(
                 sample.live().size(), sample.absent(), sample.maintenance(), sources.isStarting()),
             parts.clock().millis());
@@ -281,6 +289,10 @@ final class ScaleService implements AdminAction {
     } catch (IOException e) {
       LOG.warn("Cannot save the demand history: {}", e.toString());
     }
+  }
+
+  double usableCpuShare() {
+    return advisor.usableCpuShare();
   }
 
   synchronized void stop() {

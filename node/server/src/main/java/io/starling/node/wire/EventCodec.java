@@ -13,6 +13,7 @@ import io.starling.node.events.EventTarget.Maintenance;
 import io.starling.node.events.EventTarget.Slots;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
+import io.starling.node.load.RequestRate;
 import io.starling.storage.id.NodeId;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,8 @@ public final class EventCodec {
         .setFromMillis(event.fromMillis())
         .setToMillis(event.toMillis())
         .setFactor(Double.isNaN(event.factor()) ? 0 : event.factor())
+        .setReads(planned.rate().reads())
+        .setWrites(planned.rate().writes())
         .setRemoved(planned.removed())
         .setChangedAtMillis(planned.changedAtMillis())
         .setRepetition(written(planned.repetition()))
@@ -108,7 +111,8 @@ public final class EventCodec {
         target(proto),
         proto.getRemoved(),
         proto.getChangedAtMillis(),
-        seen(proto));
+        seen(proto),
+        new RequestRate(proto.getReads(), proto.getWrites()));
   }
 
   private static EventProto.Builder withTarget(EventTarget target) {

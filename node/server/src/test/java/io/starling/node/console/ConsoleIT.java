@@ -159,7 +159,18 @@ class ConsoleIT {
     EventReport added = events().getFirst();
     assertEquals(
         new EventReport(
-            MARKUP, added.fromMillis(), added.toMillis(), 2.5, 0, "none", 200, 300, null, null),
+            MARKUP,
+            added.fromMillis(),
+            added.toMillis(),
+            2.5,
+            0,
+            "none",
+            200,
+            300,
+            null,
+            null,
+            0.0,
+            0.0),
         added);
 
     cancelThenReopen("Remove…", "api/event-remove");

@@ -28,6 +28,8 @@ import io.starling.gossip.status.ScalingReport;
 import io.starling.gossip.status.Utilisation;
 import io.starling.node.admin.ScaleReport;
 import io.starling.node.control.scaling.EventMix;
+import io.starling.node.events.RateSchedule;
+import io.starling.node.load.RequestPrices;
 import io.starling.node.rpc.CallMessage;
 import io.starling.node.scaling.ScaleAdvisor.Members;
 import io.starling.storage.id.NodeId;
@@ -56,13 +58,15 @@ class ScaleAdvisorTest {
   private MovesReport moves = MovesReport.NONE;
   private double diskCapacity = 100;
   private List<LoopLoad> loops = List.of();
+  private RateSchedule rates = RateSchedule.NONE;
+  private double networkCapacity = 1_000;
   private Growth growth = Growth.NONE;
   private ScalingReport scaling = ScalingReport.NONE;
 
   private ScaleReport after(int seconds, Members members) {
     LoadReport load =
         new LoadReport(
-                new Resources(1, 100, diskCapacity, 1_000),
+                new Resources(1, 100, diskCapacity, networkCapacity),
                 new Resources(cpu + backgroundCpu, memory, disk, 1),
                 new Resources(cpu, memory, disk, 1),
                 0,
@@ -86,7 +90,12 @@ class ScaleAdvisorTest {
     for (int i = 0; i < seconds; i++) {
       now += 1000;
       last =
-          advisor.advise(new ClusterDemand(Collections.nCopies(4, report), evicts), members, now);
+          advisor.advise(
+              new ClusterDemand(Collections.nCopies(4, report), evicts),
+              rates,
+              RequestPrices.TYPICAL,
+              members,
+              now);
     }
     return last;
   }
@@ -233,6 +242,24 @@ class ScaleAdvisorTest {
     assertEquals(5, advice.wanted());
     assertEquals("event", advice.reason());
     assertEquals(5, after(10 * 60, ALL).wanted());
+    cpu = 0.9;
+    assertEquals(5, settled());
+  }
+
+  @Test
+  void aRateCountsWithoutPresentLoadFromOneLeadTimeBeforeItAndOnlyOnce() {
+    cpu = 0;
+    networkCapacity = 1e9;
+    // 1.6 cores on the primaries, and 1 on each of two backups.
+    rates =
+        new RateSchedule(
+            List.of(new RateSchedule.Period(now + 30 * MINUTE, now + 60 * MINUTE, 0, 100_000)));
+    assertEquals(3, settled());
+    assertEquals(3, after(16 * 60 + 30, ALL).needed());
+    ScaleReport advice = after(2 * 60, ALL);
+    assertEquals(5, advice.wanted());
+    assertEquals("event", advice.reason());
+    assertEquals(5, after(11 * 60, ALL).needed());
     cpu = 0.9;
     assertEquals(5, settled());
   }

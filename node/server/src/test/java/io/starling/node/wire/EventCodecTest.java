@@ -7,8 +7,10 @@ import io.starling.forecast.calendar.SeenEffect;
 import io.starling.node.events.EventMessage;
 import io.starling.node.events.EventMessage.EventsKnown;
 import io.starling.node.events.EventMessage.EventsReply;
+import io.starling.node.events.EventTarget.Slots;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
+import io.starling.node.load.RequestRate;
 import java.nio.ByteBuffer;
 import java.util.List;
 import net.jqwik.api.ForAll;
@@ -26,6 +28,8 @@ class EventCodecTest {
         List.of(
             new PlannedEvent(learned, slot, slot, removed, from),
             new PlannedEvent(known, 0, slot, !removed, from),
+            new PlannedEvent(
+                known, Repetition.NONE, Slots.ALL, removed, from, null, new RequestRate(slot, 0.5)),
             new PlannedEvent(
                 learned, Repetition.YEARLY, 0, slot, removed, 1, new SeenEffect(1.5, from))));
   }

@@ -1,10 +1,15 @@
 package io.starling.node.cli.forecast;
 
+import io.starling.node.admin.EventAddReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.SecretOption;
+import io.starling.node.controlloop.EventService;
 import io.starling.node.events.Repetition;
+import io.starling.node.json.Json;
 import io.starling.node.keypattern.DimensionValue;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.HashSlot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +21,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +43,15 @@ import picocli.CommandLine.TypeConversionException;
     sortOptions = false,
     description = {
       "%nWrite times as 2026-11-27T08:00Z; without a zone, local time is used. An event"
-          + " replaces an existing one with the same name and start time."
+          + " replaces an existing one with the same name and start time.",
+      "%nFor hash slots, it prints what is expected to move and how long that takes. It warns if"
+          + " the time or the nodes are too few, and adds the event nevertheless."
     },
     footer = {
       "%nExamples:",
       "    starling event add sale --from 2026-11-27T08:00Z --to 2026-11-27T20:00Z --factor 3",
+      "    starling event add launch --from 2026-12-01T09:00Z --to 2026-12-01T12:00Z"
+          + " --reads 80000 --writes 20000",
       "    starling event add christmas --from 2026-12-24T12:00Z --to 2026-12-26T23:00Z"
           + " --repeat yearly",
       "    starling event add match --from 2026-12-20T20:30 --to 2026-12-20T22:30 --key team:7",
@@ -57,6 +67,8 @@ final class EventAddCommand implements Callable<Integer> {
   @Mixin private AdminOption admin = new AdminOption();
 
   @Mixin private SecretOption secret = new SecretOption();
+
+  @Mixin private JsonOption json = new JsonOption();
 
   @Option(
       names = "--from",
@@ -77,8 +89,22 @@ final class EventAddCommand implements Callable<Integer> {
   @Option(
       names = "--factor",
       paramLabel = "TIMES",
-      description = "Load multiplier. Default: learned from past events with this name.")
+      description =
+          "Load multiplier. Default: 1 with --reads or --writes, otherwise learned from past"
+              + " events with this name.")
   private @Nullable Double factor;
+
+  @Option(
+      names = "--reads",
+      paramLabel = "PER_SECOND",
+      description = "Reads that the event adds, spread evenly over its slots.")
+  private @Nullable Double reads;
+
+  @Option(
+      names = "--writes",
+      paramLabel = "PER_SECOND",
+      description = "Writes that the event adds, spread evenly over its slots.")
+  private @Nullable Double writes;
 
   @Option(
       names = "--repeat",
@@ -142,13 +168,42 @@ final class EventAddCommand implements Callable<Integer> {
     }
     parameters.put("repeat", repetition.name());
     String action = putTarget(parameters);
+    boolean hasRate = putRate(parameters);
+    if (json.isSet()) {
+      parameters.put("format", "json");
+    }
     try {
+      // An earlier release would ignore the rate, and add the event without it.
+      if (hasRate && admin.client().status(false).featureLevel() < FeatureLevel.RESTORABLE) {
+        throw new CommandFailedException(EventService.RATE_REFUSAL);
+      }
       String said = admin.client().act(action, parameters, secret.text());
-      spec.commandLine().getOut().println(said);
+      spec.commandLine().getOut().println(json.isSet() ? asJson(said) : said);
       return 0;
     } catch (IOException e) {
       throw new CommandFailedException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** The actions for other targets, and earlier releases, answer with a sentence. */
+  private static String asJson(String said) {
+    return said.startsWith("{")
+        ? said.strip()
+        : Json.write(new EventAddReport(said.strip(), null, List.of()));
+  }
+
+  /** Adds the rate to the parameters, and returns whether there is one. */
+  private boolean putRate(Map<String, String> parameters) {
+    if (reads == null && writes == null) {
+      return false;
+    }
+    if (node != null || dimension != null) {
+      throw new ParameterException(
+          spec.commandLine(), "--reads and --writes cannot be combined with --dimension or --node");
+    }
+    parameters.put("reads", String.valueOf(Objects.requireNonNullElse(reads, 0.0)));
+    parameters.put("writes", String.valueOf(Objects.requireNonNullElse(writes, 0.0)));
+    return true;
   }
 
   /** Adds the target to the parameters, and returns the admin action that takes it. */

@@ -6,11 +6,14 @@ import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.SecretOption;
+import io.starling.node.text.Quantity;
 import io.starling.node.text.TextTable;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     subcommands = {EventAddCommand.class, EventRemoveCommand.class},
     description = {
-      "%nWithout a subcommand, lists the events. Give an event's load multiplier, or add"
+      "%nWithout a subcommand, lists the events. Give an event's load multiplier or its reads and writes, or add"
           + " past events with the same name to have it learned. Any node accepts events."
     },
     footer = {
@@ -67,17 +70,31 @@ public final class EventCommand implements Callable<Integer> {
     if (report.events().isEmpty()) {
       return "No events.\n";
     }
-    TextTable table = new TextTable("<NAME", "<FROM", "<TO", "<REPEAT", ">FACTOR", "<APPLIES TO");
+    boolean rates = report.events().stream().anyMatch(each -> each.reads() + each.writes() > 0);
+    List<String> titles =
+        new ArrayList<>(List.of("<NAME", "<FROM", "<TO", "<REPEAT", ">FACTOR", "<APPLIES TO"));
+    if (rates) {
+      titles.addAll(List.of(">READS/S", ">WRITES/S"));
+    }
+    TextTable table = new TextTable(titles.toArray(String[]::new));
     for (EventReport event : report.events()) {
-      table.row(
-          event.name(),
-          Instant.ofEpochMilli(event.fromMillis()).toString(),
-          Instant.ofEpochMilli(event.toMillis()).toString(),
-          event.repeat().equals("none") ? "" : event.repeat(),
-          times(event),
-          target(event));
+      List<String> cells =
+          List.of(
+              event.name(),
+              Instant.ofEpochMilli(event.fromMillis()).toString(),
+              Instant.ofEpochMilli(event.toMillis()).toString(),
+              event.repeat().equals("none") ? "" : event.repeat(),
+              times(event),
+              target(event),
+              added(event.reads()),
+              added(event.writes()));
+      table.row(cells.subList(0, titles.size()).toArray(String[]::new));
     }
     return table.toString();
+  }
+
+  private static String added(double perSecond) {
+    return perSecond > 0 ? "+" + Quantity.count(perSecond) : "";
   }
 
   private static String target(EventReport event) {

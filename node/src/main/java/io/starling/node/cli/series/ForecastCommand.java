@@ -14,6 +14,7 @@ import io.starling.node.chart.SvgChart;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.forecast.HistoryOptions;
 import io.starling.node.cli.prometheus.PrometheusOptions;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -117,6 +118,8 @@ public final class ForecastCommand implements Callable<Integer> {
   /** What was announced for a live segment. */
   private List<KnownEvent> events = List.of();
 
+  private RateSchedule rates = RateSchedule.NONE;
+
   @Option(names = "--cost", description = "Also measure CPU time and print it to standard error.")
   private boolean cost;
 
@@ -136,10 +139,18 @@ public final class ForecastCommand implements Callable<Integer> {
     ErrorPool pool = new ErrorPool();
     List<SeriesForecast> all = new ArrayList<>();
     for (Load load : loads) {
-      Forecaster forecaster = new Forecaster(load.until(load.samples().length), settings, pool);
+      Forecaster forecaster =
+          new Forecaster(load.without(rates).until(load.samples().length), settings, pool);
       forecaster.expect(events);
       forecaster.refit();
-      Forecast forecast = forecaster.forecast(horizon, level);
+      Forecast forecast =
+          forecaster
+              .forecast(horizon, level)
+              .plus(
+                  step ->
+                      rates.meanCommands(
+                          load.stepStartMillis(load.samples().length + step - 1),
+                          load.stepMillis()));
       all.add(new SeriesForecast(load, forecast));
     }
     if (plot != null) {
@@ -183,6 +194,7 @@ public final class ForecastCommand implements Callable<Integer> {
     HistoryReport told = live.ask(step);
     network = told.network().isEmpty() ? "" : LiveLoad.network(told);
     events = told.events().stream().map(Event::known).toList();
+    rates = new RateSchedule(told.rates());
     Load load = LiveLoad.of(told);
     if (load.samples().length == 0) {
       throw new CommandFailedException("this segment has no load history yet: retry later");

@@ -1,6 +1,7 @@
 package io.starling.node.cli.series;
 
 import io.starling.forecast.series.LoadSeries;
+import io.starling.node.events.RateSchedule;
 import java.util.Arrays;
 
 /**
@@ -19,6 +20,21 @@ public record Load(String name, long startMillis, long stepMillis, double[] samp
       series.add(samples[i]);
     }
     return series;
+  }
+
+  /** When the step of a sample begins, counted from 0. */
+  long stepStartMillis(int sample) {
+    return startMillis + sample * stepMillis;
+  }
+
+  /** Without the commands that events have added. */
+  Load without(RateSchedule rates) {
+    if (rates.periods().isEmpty()) {
+      return this;
+    }
+    double[] usual = new double[samples.length];
+    Arrays.setAll(usual, i -> rates.takeOut(samples[i], stepStartMillis(i), stepMillis));
+    return new Load(name, startMillis, stepMillis, usual);
   }
 
   /** Without what is older than so many samples. */

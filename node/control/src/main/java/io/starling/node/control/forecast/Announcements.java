@@ -3,6 +3,7 @@ package io.starling.node.control.forecast;
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.node.events.MaintenanceWindow;
+import io.starling.node.events.RateSchedule;
 import java.util.List;
 
 /** What is known beforehand of the load of segments, and has to be remembered for later years. */
@@ -17,6 +18,16 @@ public interface Announcements {
    */
   default List<KnownEvent> of(int segment, long fromMillis, long untilMillis) {
     return of(segment);
+  }
+
+  /** The reads and writes that events add to the whole cluster. */
+  default RateSchedule rates() {
+    return RateSchedule.NONE;
+  }
+
+  /** A segment's part of {@link #rates()}. */
+  default RateSchedule rates(int segment) {
+    return RateSchedule.NONE;
   }
 
   /** The maintenance windows that overlap a period, by start time. */

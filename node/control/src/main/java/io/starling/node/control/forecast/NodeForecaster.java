@@ -15,6 +15,7 @@ import io.starling.node.load.Demand;
 import io.starling.node.load.Expectations;
 import io.starling.node.load.ExpectedDemand;
 import io.starling.node.load.ReadSplit;
+import io.starling.node.load.RequestRate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ public final class NodeForecaster implements Expectations {
   private final ForecasterSettings settings;
   private final SegmentRisks risks;
   private final Announcements announced;
+  private final AnnouncedRates rates;
   private final List<Integer> moments;
   private final NodeCredit credit;
   private final ErrorPool pool = new ErrorPool();
@@ -57,6 +59,7 @@ public final class NodeForecaster implements Expectations {
   private final TreeMap<Integer, SegmentForecaster> segments = new TreeMap<>();
   private final TreeSet<Integer> toLookAt = new TreeSet<>();
   private final TreeMap<Integer, List<KnownEvent>> currentEvents = new TreeMap<>();
+  private long runMillis;
   private long currentEdition;
   private long eventsReadMillis;
   private boolean paused;
@@ -78,6 +81,7 @@ public final class NodeForecaster implements Expectations {
     this.settings = settings;
     this.risks = risks;
     this.announced = announced;
+    this.rates = new AnnouncedRates(announced, settings);
     this.moments =
         settings.distances().stream().map(distance -> (int) distance.toSeconds()).toList();
     this.credit = new NodeCredit(settings.day());
@@ -98,6 +102,7 @@ public final class NodeForecaster implements Expectations {
    */
   public void run(long nowMillis, Supplier<SortedSet<Integer>> led) {
     risks.retain(histories.segments());
+    runMillis = nowMillis;
     forgetOutdatedEvents(nowMillis);
     firstRunMillis = Math.min(firstRunMillis, nowMillis);
     boolean starts = nowMillis - firstRunMillis < settings.interval().toMillis() / SHARE_TO_START;
@@ -125,6 +130,7 @@ public final class NodeForecaster implements Expectations {
     long edition = announced.edition();
     if (edition != currentEdition || Math.abs(nowMillis - eventsReadMillis) >= EVENTS_KEPT_MILLIS) {
       currentEvents.clear();
+      rates.refresh(nowMillis);
       currentEdition = edition;
       eventsReadMillis = nowMillis;
     }
@@ -149,7 +155,7 @@ public final class NodeForecaster implements Expectations {
     if (history != null && !history.isEmpty()) {
       segments
           .computeIfAbsent(segment, unused -> new SegmentForecaster(settings, pool, network))
-          .update(history, announced.of(segment), nowMillis);
+          .update(history, announced.of(segment), announced.rates(segment), nowMillis);
     }
   }
 
@@ -235,7 +241,7 @@ public final class NodeForecaster implements Expectations {
     List<Prediction> fitted =
         known == null || history == null || history.isEmpty()
             ? List.of()
-            : known.predict(history, events, nowMillis);
+            : known.predict(history, events, rates.of(segment), nowMillis);
     return fitted.isEmpty() && !events.isEmpty()
         ? new ShortTermForecaster(settings.decided())
             .predict(null, EventEffects.unfitted(events), nowMillis)
@@ -250,6 +256,16 @@ public final class NodeForecaster implements Expectations {
         .mapToDouble(each -> each.persistence() * present + each.offset())
         .max()
         .orElse(0);
+  }
+
+  /** The reads and writes that events add to each of those predictions; empty if there are none. */
+  public List<RequestRate> added(int segment, List<Prediction> predictions, long nowMillis) {
+    return rates.missingFrom(predictions, segment, nowMillis);
+  }
+
+  /** Whether an event adds reads or writes to any node within the horizon of the moves. */
+  public boolean expectsAddedLoad() {
+    return rates.isAnyNear();
   }
 
   /** The time until the next announced event on a segment that was predicted; empty if none. */
@@ -286,6 +302,6 @@ public final class NodeForecaster implements Expectations {
   @Override
   public List<ExpectedDemand> of(int segment) {
     SegmentForecaster known = segments.get(segment);
-    return known == null ? settings.nothing() : known.expected();
+    return rates.addTo(known == null ? settings.nothing() : known.expected(), segment, runMillis);
   }
 }

@@ -8,10 +8,12 @@ import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.forecast.foresight.Foresight;
 import io.starling.forecast.history.LoadHistory;
+import io.starling.forecast.history.Resolution;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.forecast.interval.ErrorPool;
 import io.starling.forecast.model.ShortTermModel.Prediction;
 import io.starling.forecast.network.SharedNetwork;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.load.Demand;
 import io.starling.node.load.ExpectedDemand;
 import java.time.Duration;
@@ -89,10 +91,15 @@ final class SegmentForecaster {
    * Looks at the history once more; nothing else is expected before {@link #conclude}.
    *
    * @param announced events, past ones and others
+   * @param rates that those events add; the forecasts leave them out
    */
-  void update(LoadHistory<SegmentQuantity> history, List<KnownEvent> announced, long nowMillis) {
+  void update(
+      LoadHistory<SegmentQuantity> history,
+      List<KnownEvent> announced,
+      RateSchedule rates,
+      long nowMillis) {
     long judgedFromMillis = judged ? nowMillis : nowMillis - settings.trialMillis();
-    Course course = new Course(announced, judgedFromMillis);
+    Course course = new Course(announced, rates, judgedFromMillis);
     history.replay(COMMANDS, course::observe);
     LoadForecaster forecaster = course.forecaster;
     if (forecaster == null) {
@@ -140,13 +147,16 @@ final class SegmentForecaster {
 
   /** The forecast at the horizons that moves are decided for; empty before the first update. */
   List<Prediction> predict(
-      LoadHistory<SegmentQuantity> history, List<KnownEvent> announced, long nowMillis) {
+      LoadHistory<SegmentQuantity> history,
+      List<KnownEvent> announced,
+      RateSchedule rates,
+      long nowMillis) {
     Result last = result;
     if (last == null) {
       return List.of();
     }
     EventEffects events = last.events().withEvents(announced);
-    shortTerm.learn(history, events);
+    shortTerm.learn(history, events, rates);
     return shortTerm.predict(trusted, events, nowMillis);
   }
 
@@ -212,21 +222,36 @@ final class SegmentForecaster {
      */
     private static final double SMOOTHED_PART = 1 / 12.0;
 
+    private static final List<Resolution> RESOLUTIONS = List.of(Resolution.MINUTE, Resolution.HOUR);
+
     private final double smoothedMillis =
         Math.min(SMOOTHED_MILLIS_MAX, SMOOTHED_PART * settings.distance().toMillis());
     private final List<KnownEvent> announced;
+    private final RateSchedule rates;
     private @Nullable LoadForecaster forecaster;
     private long judgeAtMillis;
     private long firstMillis;
     private long lastMillis;
     private double load;
 
-    Course(List<KnownEvent> announced, long judgeAtMillis) {
+    Course(List<KnownEvent> announced, RateSchedule rates, long judgeAtMillis) {
+      this.rates = rates;
       this.announced = announced;
       this.judgeAtMillis = judgeAtMillis;
     }
 
-    void observe(long atMillis, double perSecond) {
+    /** A replay does not name its resolution. A step is as long as its start and the gap allow. */
+    private long stepMillis(long atMillis) {
+      long longest = 1_000;
+      for (Resolution resolution : RESOLUTIONS) {
+        long step = 1_000L * resolution.stepSeconds();
+        longest = atMillis % step == 0 && atMillis - lastMillis >= step ? step : longest;
+      }
+      return longest;
+    }
+
+    void observe(long atMillis, double measured) {
+      double perSecond = rates.takeOut(measured, atMillis, stepMillis(atMillis));
       LoadForecaster known = forecaster;
       if (known == null) {
         known = new LoadForecaster(atMillis, LEVEL, settings.distance(), calibration);

@@ -6,6 +6,7 @@ import io.starling.forecast.history.Resolution;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.forecast.model.ShortTermModel;
 import io.starling.forecast.model.ShortTermModel.Prediction;
+import io.starling.node.events.RateSchedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class ShortTermForecaster {
   }
 
   /** Adds the minutes that were completed since the last call, without the effect of events. */
-  void learn(LoadHistory<SegmentQuantity> history, EventEffects events) {
+  void learn(LoadHistory<SegmentQuantity> history, EventEffects events, RateSchedule rates) {
     long current = history.lastCell(Resolution.MINUTE);
     long oldest = current - Resolution.MINUTE.cells() + 1;
     if (nextMinute < oldest || nextMinute > current) {
@@ -46,6 +47,7 @@ final class ShortTermForecaster {
       for (SegmentQuantity quantity : SegmentForecaster.COMMANDS) {
         load += history.perSecond(Resolution.MINUTE, quantity, nextMinute);
       }
+      load = rates.takeOut(load, nextMinute * MINUTE_MILLIS, MINUTE_MILLIS);
       if (!Double.isNaN(load)) {
         lastLoad =
             load / Math.max(FACTOR_MIN, events.factor(nextMinute * MINUTE_MILLIS, MINUTE_MILLIS));

@@ -95,9 +95,15 @@ public final class OutlookTracker {
       Prediction prediction = prediction(horizon);
       double level = level(rate, asBackup);
       double price = price(rate, asBackup);
-      return rate == CPU
-          ? cpu.mean(level, price, prediction)
-          : Math.max(0, prediction.persistence() * level + price * prediction.offset());
+      double usual =
+          rate == CPU
+              ? cpu.mean(level, price, prediction)
+              : Math.max(0, prediction.persistence() * level + price * prediction.offset());
+      if (horizon >= forecast.added().size()) {
+        return usual;
+      }
+      SegmentUse added = forecast.added().get(horizon);
+      return usual + amount(asBackup || !primary ? added.asBackup() : added.here(), rate);
     }
   }
 

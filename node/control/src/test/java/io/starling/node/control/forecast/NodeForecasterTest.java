@@ -15,10 +15,12 @@ import io.starling.forecast.history.Sample;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.forecast.model.ShortTermModel.Prediction;
 import io.starling.node.control.health.SegmentRisks;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.history.HistoryPart;
 import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.load.Demand;
 import io.starling.node.load.ExpectedDemand;
+import io.starling.node.load.RequestRate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class NodeForecasterTest {
@@ -91,6 +94,64 @@ class NodeForecasterTest {
     Demand expected = forecaster.of(3).getFirst().demand();
     assertNotNull(expected);
     assertEquals(400, expected.commands(), 40);
+  }
+
+  /** Forecasts a load of 100 with a daily event that adds 900 from nine to ten. */
+  private NodeForecaster withDailyRate() {
+    remember(3, NodeForecasterTest::fromNineToTen);
+    long nine = NOW + 30 * MINUTE;
+    RateSchedule daily =
+        new RateSchedule(
+            LongStream.rangeClosed(-5, 1)
+                .mapToObj(day -> nine + day * DAY)
+                .map(from -> new RateSchedule.Period(from, from + HOUR, 675, 225))
+                .toList());
+    NodeForecaster informed =
+        new NodeForecaster(
+            book,
+            AN_HOUR,
+            new SegmentRisks(),
+            new Announcements() {
+              @Override
+              public List<KnownEvent> of(int segment) {
+                return List.of();
+              }
+
+              @Override
+              public RateSchedule rates() {
+                return daily;
+              }
+
+              @Override
+              public RateSchedule rates(int segment) {
+                return daily;
+              }
+            });
+    informed.run(NOW - HOUR, TreeSet::new);
+    informed.run(NOW, TreeSet::new);
+    return informed;
+  }
+
+  private static double commands(NodeForecaster forecaster, int horizon, double present, long at) {
+    var predictions = forecaster.predict(3, at);
+    return predictions.get(horizon).persistence() * present
+        + predictions.get(horizon).offset()
+        + forecaster.added(3, predictions, at).get(horizon).commands();
+  }
+
+  @Test
+  void anAnnouncedRateCountsOnceAlthoughTheHistoryShowsItEveryDay() {
+    NodeForecaster informed = withDailyRate();
+    assertEquals(100, commands(informed, 1, 100, NOW), 10);
+    assertEquals(1_000, commands(informed, 2, 100, NOW), 20);
+    ExpectedDemand expected = informed.of(3).getFirst();
+    assertEquals(new RequestRate(675, 225), expected.added());
+    assertEquals(100, expected.demand() == null ? 100 : expected.demand().commands(), 20);
+  }
+
+  @Test
+  void aRunningRateIsNotAddedToTheLoadThatShowsIt() {
+    assertEquals(1_000, commands(withDailyRate(), 0, 1_000, NOW + 35 * MINUTE), 20);
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.starling.node.admin.LayoutReport;
 import io.starling.node.admin.StatusSource;
 import io.starling.node.admin.UpgradeReport;
 import io.starling.node.control.Controller;
+import io.starling.node.control.LoadMonitor;
 import io.starling.node.controlloop.ControlLoop;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.json.Json;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -54,9 +56,12 @@ public final class ClusterApi {
   private final HistoryBackup historyBackup;
   private final LocalUpgrade localUpgrade;
   private final ClusterUpgrade upgrade;
+  private final LoadMonitor load;
+  private final EventAddAction eventAdd;
 
   /**
    * @param local this node's own admin actions, by name
+   * @param usableCpuShare of a node, as the scaling advice assumes it
    */
   public ClusterApi(
       Member self,
@@ -64,7 +69,8 @@ public final class ClusterApi {
       ControlLoop loop,
       StatusSource status,
       Map<String, AdminAction> local,
-      HistoryBackup.Demand demand) {
+      HistoryBackup.Demand demand,
+      DoubleSupplier usableCpuShare) {
     Controller controller = loop.controller();
     this.local = Map.copyOf(local);
     this.overview =
@@ -98,6 +104,10 @@ public final class ClusterApi {
     this.historyBackup = new HistoryBackup(parts, loop, calls, dimensions.service(), demand);
     this.localUpgrade = new LocalUpgrade(parts);
     this.upgrade = new ClusterUpgrade(localUpgrade, calls);
+    this.load = controller.load();
+    this.eventAdd =
+        new EventAddAction(
+            Objects.requireNonNull(local.get("event-add")), parts, loop, calls, usableCpuShare);
     this.layout = new LayoutReports(loop.partition());
     loop.partition()
         .findColdWith(
@@ -128,6 +138,7 @@ public final class ClusterApi {
     return switch (action) {
       case MOVES -> json(overview::localPart);
       case SEGMENTS -> json(segments::localPart);
+      case SEGMENT_COSTS -> json(() -> SegmentCosts.of(load));
       case LAYOUT -> json(layout::localPart);
       case CHAINS -> json(chains::localPart);
       case DECISIONS -> json(decisions::localPart);
@@ -167,6 +178,7 @@ public final class ClusterApi {
     actions.putAll(dimensions.actions());
     actions.put(LayoutReport.ROUTE, new AdminQuery(/* needsSecret= */ true, this::readLayout));
     actions.putAll(new LayoutActions(layout.partition().layouts()).byName());
+    actions.put("event-add", eventAdd);
     actions.put("cluster/move", routed::move);
     actions.put("cluster/drain", routed::drain);
     actions.put("cluster/pause-moves", parameters -> routed.onAll(PeerAction.PAUSE_MOVES));

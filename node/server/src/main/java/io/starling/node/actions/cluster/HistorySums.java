@@ -10,11 +10,13 @@ import io.starling.forecast.history.SegmentQuantity;
 import io.starling.forecast.interval.ErrorPool;
 import io.starling.forecast.series.LoadSeries;
 import io.starling.node.admin.HistoryReport;
+import io.starling.node.events.RateSchedule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +33,21 @@ final class HistorySums {
   /** One node's sums. */
   public record Part(List<Group> groups) {}
 
-  /** The sum of the segments with these events. The rates end with the window; -1 is a gap. */
-  public record Group(List<HistoryReport.Event> events, List<Double> rates, int incomplete) {}
+  /**
+   * The sum of the segments with these events. The rates end with the window; -1 is a gap.
+   *
+   * @param added the reads and writes of these events; null from an earlier release
+   */
+  public record Group(
+      List<HistoryReport.Event> events,
+      List<Double> rates,
+      int incomplete,
+      @Nullable List<RateSchedule.Period> added) {}
 
   private static final class Sum {
     final double[] rates;
     final MeanFactors factors = new MeanFactors();
+    RateSchedule added = RateSchedule.NONE;
     int incomplete;
 
     Sum(int steps) {
@@ -56,6 +67,11 @@ final class HistorySums {
 
   /** Adds one segment, keeping no reference to its history. */
   void add(LoadHistory<SegmentQuantity> history, List<KnownEvent> events) {
+    add(history, events, RateSchedule.NONE);
+  }
+
+  /** The same, with the rates of the events. Only one node may add those of a segment. */
+  void add(LoadHistory<SegmentQuantity> history, List<KnownEvent> events, RateSchedule added) {
     int steps = window.stepsKept();
     List<KnownEvent> relevant = within(events, steps);
     List<KnownEvent> exact =
@@ -76,6 +92,7 @@ final class HistorySums {
       }
     }
     sum.factors.add(relevant, load);
+    sum.added = sum.added.plus(added.within(startMillis(steps), startMillis(-window.stepsAhead)));
     sum.incomplete += gap && window.followsPrimary() ? 1 : 0;
   }
 
@@ -93,6 +110,8 @@ final class HistorySums {
         }
         step++;
       }
+      sum.added =
+          sum.added.plus(new RateSchedule(Objects.requireNonNullElse(group.added(), List.of())));
       sum.incomplete += group.incomplete();
     }
   }
@@ -109,7 +128,8 @@ final class HistorySums {
             .dropWhile(Double::isNaN)
             .mapToObj(rate -> Double.isNaN(rate) ? -1 : Rates.rounded(rate))
             .toList(),
-        sum.incomplete);
+        sum.incomplete,
+        sum.added.periods());
   }
 
   private double rate(LoadHistory<SegmentQuantity> history, long firstCell) {
@@ -145,11 +165,16 @@ final class HistorySums {
     }
     LoadSeries series =
         new LoadSeries(startMillis(known.length), window.stepMillis(), known.length);
-    Arrays.stream(known).forEach(series::add);
+    for (int i = 0; i < known.length; i++) {
+      series.add(sum.added.takeOut(known[i], startMillis(known.length - i), window.stepMillis()));
+    }
     Forecaster forecaster =
         new Forecaster(series, ForecastSettings.upTo(window.stepsAhead), new ErrorPool());
     forecaster.expect(events);
-    Forecast forecast = forecaster.forecast(window.stepsAhead, LoadCurve.LEVEL);
+    Forecast forecast =
+        forecaster
+            .forecast(window.stepsAhead, LoadCurve.LEVEL)
+            .plus(step -> sum.added.meanCommands(startMillis(1 - step), window.stepMillis()));
     List<@Nullable Double> shown = new ArrayList<>();
     for (int step = sum.rates.length - window.stepsShown; step < sum.rates.length; step++) {
       shown.add(Double.isNaN(sum.rates[step]) ? null : Rates.rounded(sum.rates[step]));

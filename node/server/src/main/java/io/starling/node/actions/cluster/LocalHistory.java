@@ -8,6 +8,8 @@ import io.starling.node.admin.AdminAction.Outcome.Done;
 import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.control.Controller;
 import io.starling.node.control.ControllerInput;
+import io.starling.node.control.forecast.Announcements;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.json.Json;
 import io.starling.storage.id.NodeId;
@@ -119,7 +121,11 @@ final class LocalHistory implements AdminAction {
   private void add(int segment, HistorySums sums) {
     LoadHistory<SegmentQuantity> history = histories.ofSegment(segment);
     if (history != null && !history.isEmpty()) {
-      sums.add(history, input.announcements().of(segment));
+      Announcements announced = input.announcements();
+      sums.add(
+          history,
+          announced.of(segment),
+          leads(self, segment) ? announced.rates(segment) : RateSchedule.NONE);
     }
   }
 }

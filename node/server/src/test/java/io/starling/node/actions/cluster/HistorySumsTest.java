@@ -8,6 +8,7 @@ import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.history.LoadHistory;
 import io.starling.forecast.history.Sample;
 import io.starling.forecast.history.SegmentQuantity;
+import io.starling.node.events.RateSchedule;
 import io.starling.node.json.Json;
 import java.util.Arrays;
 import java.util.List;
@@ -50,6 +51,19 @@ class HistorySumsTest {
     }
     assertEquals(
         List.of(new LoadCurve.Period(END + 30_000, END + 60_000)), report(sums, sums).events());
+  }
+
+  @Test
+  void anAnnouncedRateIsAddedToTheCurveOfIdleSegments() {
+    RateSchedule rate =
+        new RateSchedule(List.of(new RateSchedule.Period(END + 30_000, END + 60_000, 400, 100)));
+    sums.add(steady(0, 60, 0), List.of(), rate);
+    sums.add(steady(0, 60, 0), List.of(), rate);
+    HistoryQuery.Ahead curve = Objects.requireNonNull(report(sums).forecast());
+    for (int step = 0; step < curve.expected().size(); step++) {
+      assertEquals(
+          step >= 6 && step < 12 ? 1_000 : 0, curve.expected().get(step), 1, "step " + step);
+    }
   }
 
   @Test
