@@ -19,7 +19,9 @@ public record RequestPrices(double costFactor, double writeAmplification) {
   static RequestPrices measured(WorkCost cost, WriteAmplification amplification) {
     Demand read = demand(new RequestRate(1, 0));
     return new RequestPrices(
-        cost.cores(read) * cost.marginalShare(read) / WorkCost.work(read, true).here(),
+        cost.cores(read)
+            * cost.marginalShare(read)
+            / WorkCost.work(read, /* primary= */ true).here(),
         amplification.marginalFactor());
   }
 

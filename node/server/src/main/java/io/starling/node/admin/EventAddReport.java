@@ -78,7 +78,7 @@ public record EventAddReport(
               "Too few nodes: %d are needed to keep %s use below %s, and the cluster has %d."
                   .formatted(
                       estimate.nodesNeeded(),
-                      estimate.resource(),
+                      estimate.resource().replace("cpu", "CPU").replace("disk-io", "disk I/O"),
                       percent(threshold),
                       estimate.nodes())));
     }

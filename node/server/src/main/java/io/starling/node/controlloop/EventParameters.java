@@ -34,13 +34,14 @@ public final class EventParameters {
       throw new IllegalArgumentException("invalid event: " + invalid.getMessage(), invalid);
     }
     try {
-      String factor = parameters.getOrDefault("factor", rate.isNone() ? null : "1");
+      String factor = parameters.get("factor");
+      double unnamed = rate.isNone() ? KnownEvent.UNKNOWN : 1;
       return new PlannedEvent(
           new KnownEvent(
               parameters.getOrDefault("name", ""),
               Long.parseLong(parameters.getOrDefault("from", "")),
               Long.parseLong(parameters.getOrDefault("to", "")),
-              factor == null ? KnownEvent.UNKNOWN : Double.parseDouble(factor)),
+              factor == null ? unnamed : Double.parseDouble(factor)),
           Repetition.valueOf(parameters.getOrDefault("repeat", "none").toUpperCase(Locale.ROOT)),
           target,
           /* removed= */ false,

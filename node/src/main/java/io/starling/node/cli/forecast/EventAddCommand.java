@@ -174,11 +174,13 @@ final class EventAddCommand implements Callable<Integer> {
     }
     try {
       // An earlier release would ignore the rate, and add the event without it.
-      if (hasRate && admin.client().status(false).featureLevel() < FeatureLevel.RESTORABLE) {
+      if (hasRate
+          && admin.client().status(/* withSegments= */ false).featureLevel()
+              < FeatureLevel.RESTORABLE) {
         throw new CommandFailedException(EventService.RATE_REFUSAL);
       }
       String said = admin.client().act(action, parameters, secret.text());
-      spec.commandLine().getOut().println(json.isSet() ? asJson(said) : said);
+      spec.commandLine().getOut().println(json.isSet() ? asJson(said) : said.strip());
       return 0;
     } catch (IOException e) {
       throw new CommandFailedException(String.valueOf(e.getMessage()));

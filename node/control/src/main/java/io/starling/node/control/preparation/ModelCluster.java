@@ -43,6 +43,7 @@ final class ModelCluster implements Outlooks<NodeId> {
   private final TreeMap<NodeId, NodeView<NodeId>> nodes = new TreeMap<>();
   private final TreeMap<NodeId, Double> presentCores = new TreeMap<>();
   private final TreeMap<Integer, SegmentView<NodeId>> segments = new TreeMap<>();
+  private final TreeMap<NodeId, Integer> steps = new TreeMap<>();
   private NodeId deciding;
 
   /**
@@ -92,10 +93,17 @@ final class ModelCluster implements Outlooks<NodeId> {
       moves.forEach(this::make);
       if (moves.isEmpty()) {
         finished.add(deciding);
+      } else {
+        steps.merge(deciding, 1, Integer::sum);
       }
       work += held.size() + nodes.size();
     }
     return false;
+  }
+
+  /** The most decisions with moves that one node has made. Real nodes decide side by side. */
+  int steps() {
+    return steps.values().stream().mapToInt(Integer::intValue).max().orElse(0);
   }
 
   /** The highest CPU utilisation of a node. */

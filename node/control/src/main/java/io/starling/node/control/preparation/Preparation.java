@@ -41,11 +41,11 @@ public record Preparation(
     double busiestAfter,
     double heaviestSegment) {
 
-  /** Until all nodes report the event's load, and the roles have passed. */
-  private static final long DECISION_SECONDS = 5;
+  /** Until the reports show the event's load or the last step, and the next roles have passed. */
+  private static final long STEP_SECONDS = 6;
 
-  /** Roles are passed in several steps if one does not suffice. */
-  private static final long ROLE_MARGIN_SECONDS = 10;
+  /** For a step that the model lacks, and for clients to find the new primaries. */
+  private static final long ROLE_MARGIN_SECONDS = 9;
 
   /** The balancer starts no copy this shortly before an event. */
   private static final long COPY_MARGIN_SECONDS = 20;
@@ -79,7 +79,8 @@ public record Preparation(
       copies += added;
       bytes += added * segment.bytes();
     }
-    long seconds = DECISION_SECONDS + (long) Math.ceil(bytes / cluster.copyBytesPerSecond());
+    long seconds =
+        STEP_SECONDS * model.steps() + (long) Math.ceil(bytes / cluster.copyBytesPerSecond());
     boolean moves = roles + copies > 0;
     List<NodeView<NodeId>> staying = cluster.nodes().stream().filter(NodeView::accepts).toList();
     ScalingAdvice.Need need = need(cluster, staying, rise);
