@@ -56,7 +56,8 @@ public record Preparation(
    * @param nodes with their present loads; at least one must accept segments
    * @param copyBytesPerSecond the rate at which copies move
    */
-  public record Cluster(Policy policy, List<NodeView<NodeId>> nodes, double copyBytesPerSecond) {}
+  public record Cluster(
+      Policy policy, int replicas, List<NodeView<NodeId>> nodes, double copyBytesPerSecond) {}
 
   /**
    * Estimates the moves for an event.
@@ -84,6 +85,17 @@ public record Preparation(
     boolean moves = roles + copies > 0;
     List<NodeView<NodeId>> staying = cluster.nodes().stream().filter(NodeView::accepts).toList();
     ScalingAdvice.Need need = need(cluster, staying, rise);
+    if (need.expected() > staying.size()) {
+      // New nodes first get the copies that segments lack, and with them every write.
+      double copied =
+          changed.stream()
+              .mapToDouble(
+                  each ->
+                      Math.max(0, cluster.replicas() - each.members().size())
+                          * each.then().asBackup())
+              .sum();
+      need = need(cluster, staying, rise.with(Resource.CPU, rise.cpu() + copied));
+    }
     return new Preparation(
         roles,
         copies,

@@ -46,16 +46,16 @@ class PreparationTest {
                         0,
                         0))
             .toList();
-    List<NodeId> members = List.of(node(1), node(2), node(3));
+    List<NodeId> members = views.stream().limit(3).map(NodeView::id).toList();
     Cores each = new Cores(primaryCores / segments, backupCores / segments);
     List<EventSegment> changed =
         IntStream.range(0, segments)
             .mapToObj(i -> new EventSegment(i, node(1), members, 10 * MEGABYTE, Cores.NONE, each))
             .toList();
     return Preparation.of(
-        new Preparation.Cluster(Policy.of(Strategy.BALANCED), views, MEGABYTE),
+        new Preparation.Cluster(Policy.of(Strategy.BALANCED), 3, views, MEGABYTE),
         changed,
-        new ResourceVector(primaryCores + 2 * backupCores, 0, 0, 0, 0));
+        new ResourceVector(primaryCores + (members.size() - 1) * backupCores, 0, 0, 0, 0));
   }
 
   @Test
@@ -92,6 +92,12 @@ class PreparationTest {
     assertEquals(3, plan.nodes());
     assertEquals(6, plan.nodesNeeded());
     assertEquals(0, plan.copies());
+  }
+
+  @Test
+  void aSingleNodeSufficesOrNeedsPeersThatAlsoTakeTheWrites() {
+    assertEquals(1, prepare(1, 12, 0.7, 0.5).nodesNeeded());
+    assertEquals(3, prepare(1, 12, 1, 0.6).nodesNeeded());
   }
 
   @Test

@@ -49,7 +49,7 @@ record EventEstimate(
     List<NodeView<NodeId>> nodes =
         reports.entrySet().stream().map(each -> view(each.getKey(), each.getValue())).toList();
     return Preparation.of(
-        new Preparation.Cluster(policy, nodes, PaceReport.fillRate(reports.values())),
+        new Preparation.Cluster(policy, replicas, nodes, PaceReport.fillRate(reports.values())),
         changed,
         rise(nodes, changed, projection));
   }
