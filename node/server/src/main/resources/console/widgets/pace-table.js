@@ -14,7 +14,7 @@ const LIMITS = {
   transfer: "The other end or the transfer",
   ceiling: "move-bandwidth",
   floor: "move-bandwidth-min",
-  cpu: "Idle CPU time",
+  cpu: "Client load",
   delay: "Delay caused by copying",
   deadline: "A deadline",
   lease: "Risk to leases",

@@ -8,7 +8,7 @@ public enum PaceLimit {
   TRANSFER,
   /** The operator's {@code move-bandwidth}. */
   CEILING,
-  /** No more CPU time is idle. */
+  /** Requests queue at a node that the moves involve, or no more CPU time is idle. */
   CPU,
   /** Faster copying delayed the event loops, journal syncs or heartbeats. */
   DELAY,

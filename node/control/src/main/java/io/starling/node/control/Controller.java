@@ -17,6 +17,7 @@ import io.starling.node.control.balance.Preview;
 import io.starling.node.control.capacity.GrowthMonitor;
 import io.starling.node.control.learned.LearnedValues;
 import io.starling.node.control.migration.AdmissionState;
+import io.starling.node.control.migration.Clients;
 import io.starling.node.control.migration.CopySenders;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationMessage.Moved;
@@ -72,6 +73,7 @@ public final class Controller {
   private final IdleDetector idleness;
   private final Balancer balancer;
   private final PlacementLog placementLog;
+  private final ClientView clients;
   private final Mover mover;
   private final ReserveSize reserveSize;
   private final MigrationTracker migrations = new MigrationTracker();
@@ -127,8 +129,10 @@ public final class Controller {
             input.configurations(),
             input::statuses,
             maintenance::activeWindow);
+    this.clients = new ClientView(input, load, balancer);
     this.mover =
-        new Mover(settings.self(), settings.migration(), firstMoveNumber, new MoverOutput());
+        new Mover(
+            settings.self(), settings.migration(), firstMoveNumber, clients, new MoverOutput());
     this.reserveSize = new ReserveSize(settings.self(), settings.reserveBytesMin());
   }
 
@@ -184,7 +188,7 @@ public final class Controller {
   }
 
   private boolean isMoving() {
-    return mover.movesIn() + mover.movesOut() > 0 || !input.scriptedMoves().isEmpty();
+    return mover.movesIn() > 0 || mover.hasMovesOut() || !input.scriptedMoves().isEmpty();
   }
 
   private void plan(boolean due) {
@@ -194,6 +198,7 @@ public final class Controller {
     }
     List<SegmentSnapshot> segments = input.segments();
     if (!due && segments.size() > FREQUENT_ROUNDS_SEGMENTS_MAX && !placement.own().isLeaving()) {
+      startQueued(now);
       return;
     }
     boolean changed = required.update(segments, input.members(), now.monotonicNanos());
@@ -212,6 +217,7 @@ public final class Controller {
     measuredAt = now;
     LoadSample sample = input.sampleLoad(now);
     load.measure(sample);
+    clients.measured();
     if (sample.loops().stream().anyMatch(loop -> loop.change() == LoopMeasure.Change.DROP)) {
       balancer.outlook().loadDropped();
     }
@@ -394,6 +400,10 @@ public final class Controller {
     return learned;
   }
 
+  public Clients clients() {
+    return clients;
+  }
+
   public Mover mover() {
     return mover;
   }
@@ -452,10 +462,7 @@ public final class Controller {
 
     @Override
     public void aim(SortedMap<Integer, TargetConfiguration> targets) {
-      TreeMap<Integer, TargetConfiguration> marked = new TreeMap<>(targets);
-      marked.replaceAll(
-          (segment, target) -> balancer.isUrgent(segment) ? target.urgently() : target);
-      output.setTargets(marked);
+      output.setTargets(targets);
     }
 
     @Override

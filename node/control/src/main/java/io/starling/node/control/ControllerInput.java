@@ -62,6 +62,11 @@ public interface ControllerInput {
     return false;
   }
 
+  /** Whether requests queue at this node or at a peer that has answered its heartbeats. */
+  default boolean hasWaitingClients(NodeId node) {
+    return false;
+  }
+
   /** Reads the load counters. */
   LoadSample sampleLoad(Now now);
 

@@ -59,6 +59,7 @@ public sealed interface LeaseMessage
    *     unverified
    * @param shortage why the answering node should be sent no more data; null if it has room
    * @param headroom what transfers may add to it
+   * @param clientsWait whether requests queue at that loop
    */
   record LeaseAnswer(
       long nonce,
@@ -66,11 +67,12 @@ public sealed interface LeaseMessage
       int loopCount,
       List<Integer> refused,
       @Nullable Shortage shortage,
-      Headroom headroom)
+      Headroom headroom,
+      boolean clientsWait)
       implements LeaseMessage {
     /** The answer of a node that has room. */
     public LeaseAnswer(long nonce, int loop, int loopCount, List<Integer> refused) {
-      this(nonce, loop, loopCount, refused, null, Headroom.UNLIMITED);
+      this(nonce, loop, loopCount, refused, null, Headroom.UNLIMITED, /* clientsWait= */ false);
     }
   }
 

@@ -10,6 +10,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.Release;
 import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.protocol.TargetConfiguration.Haste;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,7 @@ final class Handover {
   /** The target whose newcomer answered badly; null if none did. */
   private @Nullable Placement<NodeId> spoilt;
 
-  private boolean urgent;
+  private Haste haste = Haste.CAUTIOUS;
   private boolean renewing;
   private boolean sealed;
   private long sealedAtNanos;
@@ -139,7 +140,7 @@ final class Handover {
       demand = new RampDemand(replica.demand().count(), context.nanos());
     }
     target = isThere ? null : desired;
-    urgent = aim.urgent();
+    haste = aim.haste();
     List<NodeId> learners = new ArrayList<>(desired.members());
     learners.addAll(aim.learners());
     learners.removeAll(configuration.members());
@@ -234,7 +235,7 @@ final class Handover {
     if (ramped || renewing || length == 0 || configuration.hasMember(wanted.primary())) {
       return true;
     }
-    if (urgent || demand.isTooHigh(replica.demand().count(), context.nanos())) {
+    if (haste != Haste.CAUTIOUS || demand.isTooHigh(replica.demand().count(), context.nanos())) {
       endRamp();
       ramped = true;
       return true;
@@ -338,7 +339,7 @@ final class Handover {
       return false;
     }
     // Replies keep their order, so each seal stalls a busy connection: better once than in turn.
-    boolean idle = urgent || replica.heat().isUnused(context.nanos());
+    boolean idle = haste == Haste.URGENT || replica.heat().isUnused(context.nanos());
     if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, idle, context.nanos())) {
       return false;
     }

@@ -259,11 +259,8 @@ final class LeaderSync {
   }
 
   private void start(FollowerProgress follower) {
-    if (follower.isLearner()) {
-      boolean small = isSmall();
-      if (small || shipping.add(follower.node())) {
-        context.moveBudget().begun(follower.node(), small, shipment(follower.node()).isStartPaid());
-      }
+    if (follower.isLearner() && !isSmall() && shipping.add(follower.node())) {
+      context.moveBudget().begun(follower.node());
     }
     follower.follow(context.nanos());
     shipment(follower.node()).begun();
@@ -423,7 +420,6 @@ final class LeaderSync {
     if (outcome.equals(new SyncOutcome.Failed(SyncFailure.TARGET_BUSY))) {
       long until = context.nanos() + context.settings().resendAfter().toNanos();
       context.moveBudget().busy(follower.node(), until);
-      shipment(follower.node()).turnedAway();
     } else if (outcome instanceof SyncOutcome.Failed failed) {
       shipment(follower.node()).failed(failed.reason());
     }

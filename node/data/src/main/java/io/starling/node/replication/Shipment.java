@@ -8,21 +8,10 @@ final class Shipment {
   private int attempts;
   private long bytesReceived;
   private String lastError = "";
-  private boolean startPaid;
 
   /** One begins. */
   void begun() {
     attempts++;
-    startPaid = false;
-  }
-
-  /** The target was busy. Nothing has started, so the charge for it counts for the next attempt. */
-  void turnedAway() {
-    startPaid = true;
-  }
-
-  boolean isStartPaid() {
-    return startPaid;
   }
 
   /** The target has confirmed so many more bytes of the stream. */

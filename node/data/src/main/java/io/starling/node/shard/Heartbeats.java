@@ -18,6 +18,7 @@ import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaContext;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.throttle.HeartbeatDelays;
+import io.starling.node.replication.throttle.WaitingClients;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ final class Heartbeats {
   private final LearnedLists learnedLists = new LearnedLists();
   private final RoundTrips roundTrips = new RoundTrips();
   private final HeartbeatDelays delays = new HeartbeatDelays();
+  private final WaitingClients waitingClients;
   private final ReadLeaseExchange readLeases;
   private final long renewalNanos;
   private long renewAtNanos;
@@ -62,6 +64,7 @@ final class Heartbeats {
     this.requests = new LeaseRequests(settings, random.nextLong(), loop, loopCount);
     this.readLeases = new ReadLeaseExchange(context, replicas::get);
     this.renewalNanos = settings.renewal().toNanos();
+    this.waitingClients = new WaitingClients(context.self(), renewalNanos);
     this.renewAtNanos = context.now().monotonicNanos();
   }
 
@@ -111,7 +114,14 @@ final class Heartbeats {
     if (anyHere) {
       output.send(
           asker,
-          new LeaseAnswer(nonce, loop, loopCount, refused, context.shortage(), context.headroom()));
+          new LeaseAnswer(
+              nonce,
+              loop,
+              loopCount,
+              refused,
+              context.shortage(),
+              context.headroom(),
+              waitingClients.areHere(context.now().monotonicNanos())));
       readLeases.ask(asker);
     }
   }
@@ -119,6 +129,9 @@ final class Heartbeats {
   private void answered(NodeId grantor, LeaseAnswer answer, long nowNanos) {
     context.peers().reported(grantor, answer.shortage());
     context.peers().setHeadroom(grantor, answer.headroom());
+    if (answer.clientsWait()) {
+      waitingClients.note(grantor, nowNanos);
+    }
     requests
         .tookNanos(grantor, answer, nowNanos)
         .ifPresent(
@@ -142,6 +155,7 @@ final class Heartbeats {
     requests.disconnected(peer);
     roundTrips.forget(peer);
     learnedLists.forget(peer);
+    waitingClients.forget(peer);
   }
 
   /** Sends the requests that are due. */
@@ -196,6 +210,10 @@ final class Heartbeats {
 
   long renewAtNanos() {
     return renewAtNanos;
+  }
+
+  WaitingClients waitingClients() {
+    return waitingClients;
   }
 
   HeartbeatDelays delays() {

@@ -28,6 +28,7 @@ import io.starling.node.replication.protocol.ShortcutOutcome.Deferral;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.replication.throttle.HeartbeatDelays;
 import io.starling.node.replication.throttle.MoveBucket;
+import io.starling.node.replication.throttle.WaitingClients;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -317,6 +318,11 @@ public final class Shard {
   /** Safe to read from any thread. */
   public HeartbeatDelays heartbeats() {
     return heartbeats.delays();
+  }
+
+  /** Safe to use from any thread. */
+  public WaitingClients waitingClients() {
+    return heartbeats.waitingClients();
   }
 
   /** Sets the segments of which this node accepts new copies. */

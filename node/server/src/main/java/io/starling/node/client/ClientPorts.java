@@ -106,6 +106,7 @@ public final class ClientPorts implements AutoCloseable {
         loop ->
             shared.put(
                 loop, new ClientLoop(new NettyLoop(loop), node.metrics().of(loop), node.loop())));
+    shared.forEach((loop, own) -> loop.execute(() -> node.loop().watchQueue(own.turns::hasQueue)));
     this.info = new InfoReport(node.facts(), statistics);
     ScanCoverage scans =
         new ScanCoverage(

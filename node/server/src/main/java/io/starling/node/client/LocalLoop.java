@@ -1,5 +1,7 @@
 package io.starling.node.client;
 
+import java.util.function.BooleanSupplier;
+
 /** What a connection needs of the event loop in which it runs. */
 public interface LocalLoop {
   /** For connections whose loops hold no data. */
@@ -17,4 +19,7 @@ public interface LocalLoop {
 
   /** Serves the requests that wait for more to arrive. */
   void takeWaiting();
+
+  /** Hands over the test whether requests of the loop's connections queue. */
+  default void watchQueue(BooleanSupplier hasQueue) {}
 }

@@ -94,6 +94,11 @@ record LiveInput(
   }
 
   @Override
+  public boolean hasWaitingClients(NodeId at) {
+    return node.loops().haveClientsWaitingAt(at, node.clock().monotonicNanos());
+  }
+
+  @Override
   public LoadSample sampleLoad(Now now) {
     return sensors.load(now);
   }

@@ -45,7 +45,6 @@ public final class MigrationThrottle {
   private long sampledAtNanos = System.nanoTime();
   private long warnAtNanos = sampledAtNanos;
   private long samples;
-  private double clusterCommands;
   private boolean wasMoving;
 
   MigrationThrottle(NodeParts node, Controller controller) {
@@ -53,7 +52,7 @@ public final class MigrationThrottle {
     this.node = node;
     this.controller = controller;
     this.settings = new AtomicReference<>(balance.moves());
-    this.sensors = new PaceSensors(node, controller.load(), bucket);
+    this.sensors = new PaceSensors(node, controller.clients(), bucket);
     this.pacer =
         new MovePacer(
             node.disk().nodeId(), node.metadata().lease(), balance.policy().nodeThreshold());
@@ -94,19 +93,17 @@ public final class MigrationThrottle {
     PaceLimits limits =
         new PaceLimits(
             (double) current.bandwidthMin(), (double) current.bandwidth(), current.repairGoal());
-    PaceSample sample = sensors.sample((nanos - sampledAtNanos) / 1e9, clusterCommands);
+    PaceSample sample = sensors.sample((nanos - sampledAtNanos) / 1e9);
     double rate = pacer.next(sample, limits);
     sampledAtNanos = nanos;
-    boolean moving = controller.mover().movesOut() > 0;
+    boolean moving = controller.mover().hasMovesOut();
     if (samples++ % SAMPLES_PER_PLAN == 0 || moving != wasMoving) {
-      PaceView view = view(now);
-      pacer.plan(view, limits);
-      clusterCommands =
-          view.reports().values().stream().mapToDouble(NodeReport::operationsPerSecond).sum();
+      pacer.plan(view(now), limits);
+      controller.mover().require(pacer.requiredRate(limits));
     }
     wasMoving = moving;
     bucket.limit(rate, pacer.targetCeiling());
-    PaceReport report = pacer.report(limits);
+    PaceReport report = pacer.report(limits, controller.mover().isYielding());
     controller.migrations().paced(report);
     if (report.limit() != PaceLimit.NONE) {
       LOG.debug("Moves may copy {} bytes/s ({}) after {}", (long) rate, report.limit(), sample);

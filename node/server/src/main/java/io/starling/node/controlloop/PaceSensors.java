@@ -1,7 +1,7 @@
 package io.starling.node.controlloop;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.starling.node.control.LoadMonitor;
+import io.starling.node.control.migration.Clients;
 import io.starling.node.control.pace.PaceSample;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.platform.IdleTime;
@@ -16,11 +16,8 @@ import java.nio.file.Path;
 final class PaceSensors {
   private static final Path ROOT = Path.of("/");
 
-  /** Commands a second below which nobody is disturbed. */
-  private static final double COMMANDS_MIN = 20;
-
-  /** Clients that wait this long send little because of it, and still count as present. */
-  private static final double SLOW_MILLIS = 50;
+  /** Of the cores: left idle for bursts of requests. */
+  private static final double HEADROOM = 0.15;
 
   /** Unless writes wait for syncs, clients feel them only during handovers. */
   private static final double BACKGROUND_SYNC_WEIGHT = 0.05;
@@ -28,41 +25,38 @@ final class PaceSensors {
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   private final NodeParts node;
-  private final LoadMonitor load;
+  private final Clients clients;
   private final MoveBucket bucket;
   private Counters previous;
   private double cores = MachineResources.cores();
   private double syncMillis;
 
   private record Counters(
-      long copied, long charged, long cpuNanos, double idleSeconds, long syncs, long syncNanos) {}
+      long copied, long cpuNanos, double idleSeconds, long syncs, long syncNanos) {}
 
-  PaceSensors(NodeParts node, LoadMonitor load, MoveBucket bucket) {
+  PaceSensors(NodeParts node, Clients clients, MoveBucket bucket) {
     this.node = node;
-    this.load = load;
+    this.clients = clients;
     this.bucket = bucket;
     this.previous = read(/* withIdleTime= */ false);
   }
 
   /**
    * @param seconds since the previous call
-   * @param clusterCommands a second on all nodes; their writes wait for a node without roles too
    */
-  PaceSample sample(double seconds, double clusterCommands) {
-    boolean hasClients =
-        Math.max(clusterCommands, load.commandsPerSecond()) >= COMMANDS_MIN
-            || load.load().p99Millis() >= SLOW_MILLIS;
-    Counters now = read(hasClients);
-    if (now.charged > previous.charged) {
+  PaceSample sample(double seconds) {
+    Counters now = read(/* withIdleTime= */ clients.arePresent());
+    if (now.copied > previous.copied) {
       cores = MachineResources.cores(); // A quota can change while the node runs.
     }
     PaceSample sample =
         new PaceSample(
             seconds,
             (double) (now.copied - previous.copied),
-            (double) (now.charged - previous.charged),
-            hasClients,
-            cpu(now, seconds),
+            clients.arePresent(),
+            clients.waitAt(node.disk().nodeId()),
+            cores,
+            idleCores(now, seconds) > HEADROOM * cores,
             delays(now));
     previous = now;
     return sample;
@@ -71,7 +65,6 @@ final class PaceSensors {
   private Counters read(boolean withIdleTime) {
     return new Counters(
         bucket.copiedBytes(),
-        bucket.chargedBytes(),
         system.getProcessCpuTime(),
         withIdleTime ? IdleTime.seconds(ROOT) : Double.NaN,
         node.disk().thread().syncCount(),
@@ -79,12 +72,10 @@ final class PaceSensors {
   }
 
   /** Time is idle only if both the quota and the machine have it to spare. */
-  private PaceSample.Cpu cpu(Counters now, double seconds) {
+  private double idleCores(Counters now, double seconds) {
     double used = (now.cpuNanos - previous.cpuNanos) / 1e9 / seconds;
     double machineIdle = (now.idleSeconds - previous.idleSeconds) / seconds;
-    double idle = Double.isNaN(machineIdle) ? cores - used : Math.min(cores - used, machineIdle);
-    return new PaceSample.Cpu(
-        cores, Math.max(0, idle), Math.max(0, used - load.load().movable().cpu()));
+    return Double.isNaN(machineIdle) ? cores - used : Math.min(cores - used, machineIdle);
   }
 
   private PaceSample.Delays delays(Counters now) {

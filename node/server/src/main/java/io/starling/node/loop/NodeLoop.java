@@ -10,7 +10,6 @@ import io.starling.node.lease.LeaseMessage;
 import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.replication.CopyComparison;
-import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
@@ -35,7 +34,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +53,8 @@ public final class NodeLoop {
 
   private static final int SNAPSHOT_MILLIS = 200;
   private static final int MEASURE_MILLIS = 1000;
+
+  final QueueDetector queue;
 
   private final EventLoop eventLoop;
   private final LoopContext context;
@@ -94,6 +94,7 @@ public final class NodeLoop {
     this.ticker = new LoopTimer(eventLoop, this::tickOrFail);
     this.snapshotPeriod = new Period(SNAPSHOT_MILLIS, now().monotonicNanos());
     this.measurePeriod = new Period(MEASURE_MILLIS, now().monotonicNanos());
+    this.queue = new QueueDetector(now().monotonicNanos());
     LoopBuffers buffers = context.disk().attach(place, eventLoop, context.clock().monotonicNanos());
     this.buffer = buffers.stores();
     this.journal = buffers.journal();
@@ -364,7 +365,11 @@ public final class NodeLoop {
   /** Returns the nanoseconds until the next tick. */
   private long letTimePass() {
     Now now = now();
-    long late = meter.ticked(now.monotonicNanos(), admission.isPacing() || transactions.isPacing());
+    boolean pacing = admission.isPacing() || transactions.isPacing();
+    long late = meter.ticked(now.monotonicNanos(), pacing);
+    if (queue.tick(now.monotonicNanos(), late, pacing)) {
+      shard.waitingClients().noteHere(now.monotonicNanos());
+    }
     dispatcher.timeouts().tickedLate(late, now.monotonicNanos());
     if (dispatcher.timeouts().hadBulkTrafficSinceTick()) {
       shard.noteBulkTraffic();
@@ -418,21 +423,7 @@ public final class NodeLoop {
   private void tell() {
     log.flush();
     snapshot = shard.snapshots();
-    readShares.spread(helpers(now()));
-  }
-
-  /** Of hot segments. While nothing is written a member that stands still stays equal. */
-  private SortedMap<Integer, List<NodeId>> helpers(Now now) {
-    TreeMap<Integer, List<NodeId>> helpers = new TreeMap<>();
-    for (int segment : hotSegments.bulky()) {
-      Replica replica = shard.replica(segment);
-      if (replica != null) {
-        helpers.put(
-            segment,
-            replica.equalMembers().stream().filter(node -> shard.isPrompt(node, now)).toList());
-      }
-    }
-    return helpers;
+    readShares.spread(ReadHelpers.of(hotSegments, shard, now()));
   }
 
   /** The segments of this loop as they were a moment ago; for any thread. */

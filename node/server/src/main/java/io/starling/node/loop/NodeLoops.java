@@ -28,6 +28,7 @@ import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.JournalBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -190,6 +191,19 @@ public final class NodeLoops {
     if (loop != null) {
       loop.takeWaiting();
     }
+  }
+
+  /** Gives the calling loop the test whether requests of its connections queue. */
+  public void watchQueue(BooleanSupplier hasQueue) {
+    NodeLoop loop = current();
+    if (loop != null) {
+      loop.queue.watch(hasQueue);
+    }
+  }
+
+  /** Whether any loop knows that requests queue at a node. Thread-safe. */
+  public boolean haveClientsWaitingAt(NodeId node, long nowNanos) {
+    return loops.stream().anyMatch(loop -> loop.shard().waitingClients().areAt(node, nowNanos));
   }
 
   private @Nullable NodeLoop current() {

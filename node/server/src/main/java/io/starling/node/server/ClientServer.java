@@ -43,6 +43,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Wires the Redis ports: the extensions of a connection, and the parameters of CONFIG. */
@@ -176,6 +177,11 @@ final class ClientServer {
     @Override
     public void takeWaiting() {
       loops.takeWaiting();
+    }
+
+    @Override
+    public void watchQueue(BooleanSupplier hasQueue) {
+      loops.watchQueue(hasQueue);
     }
   }
 

@@ -42,7 +42,8 @@ public final class LeaseCodec {
             .setNonce(answer.nonce())
             .setLoop(answer.loop())
             .setLoopCount(answer.loopCount())
-            .addAllRefused(answer.refused());
+            .addAllRefused(answer.refused())
+            .setClientsWait(answer.clientsWait());
     if (answer.shortage() != null) {
       proto.setShortage(ReplicaCodec.toProto(answer.shortage()));
     }
@@ -133,6 +134,7 @@ public final class LeaseCodec {
         proto.hasHeadroom()
             ? new Headroom(
                 proto.getHeadroom().getLastingBytes(), proto.getHeadroom().getBriefBytes())
-            : Headroom.UNLIMITED);
+            : Headroom.UNLIMITED,
+        proto.getClientsWait());
   }
 }

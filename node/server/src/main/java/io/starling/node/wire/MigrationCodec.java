@@ -29,7 +29,8 @@ public final class MigrationCodec {
                   .setEpoch(offer.epoch())
                   .setKind(toProto(offer.kind()))
                   .setBytes(offer.bytes()));
-      case Granted granted -> proto.setGranted(granted.number());
+      case Granted granted ->
+          proto.setGranted(granted.number()).setClientsWait(granted.clientsWait());
       case Declined declined ->
           proto.setDeclined(
               DeclinedProto.newBuilder()
@@ -80,7 +81,7 @@ public final class MigrationCodec {
             kind(offer.getKind()),
             size(offer.getBytes()));
       }
-      case GRANTED -> new Granted(proto.getGranted());
+      case GRANTED -> new Granted(proto.getGranted(), proto.getClientsWait());
       case DECLINED ->
           new Declined(proto.getDeclined().getNumber(), reason(proto.getDeclined().getReason()));
       case ENDED -> new Ended(proto.getEnded());

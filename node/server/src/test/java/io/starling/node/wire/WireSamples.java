@@ -178,10 +178,18 @@ final class WireSamples {
                         segments().list().ofMaxSize(300),
                         Arbitraries.of(Shortage.values()).injectNull(0.5),
                         Arbitraries.of(
-                            Headroom.UNLIMITED, new Headroom(0, 0), new Headroom(1, 1L << 40)))
+                            Headroom.UNLIMITED, new Headroom(0, 0), new Headroom(1, 1L << 40)),
+                        Arbitraries.of(true, false))
                     .as(
-                        (nonce, loop, refused, shortage, headroom) ->
-                            new LeaseAnswer(nonce, loop, loopCount, refused, shortage, headroom))));
+                        (nonce, loop, refused, shortage, headroom, clientsWait) ->
+                            new LeaseAnswer(
+                                nonce,
+                                loop,
+                                loopCount,
+                                refused,
+                                shortage,
+                                headroom,
+                                clientsWait))));
   }
 
   private static Arbitrary<ReadLeaseMessage> readLeaseMessages() {
@@ -210,7 +218,7 @@ final class WireSamples {
                 Arbitraries.of(MoveKind.values()),
                 Arbitraries.longs().greaterOrEqual(0))
             .as(Offer::new),
-        numbers.map(Granted::new),
+        Combinators.combine(numbers, Arbitraries.of(true, false)).as(Granted::new),
         Combinators.combine(numbers, Arbitraries.of(DeclineReason.values())).as(Declined::new),
         numbers.map(Ended::new),
         Combinators.combine(segments(), epochs()).as(Moved::new),

@@ -45,7 +45,7 @@ final class PaceText {
     return switch (code) {
       case "ceiling" -> "move-bandwidth";
       case "floor" -> "move-bandwidth-min";
-      case "cpu" -> "idle CPU";
+      case "cpu" -> "client load";
       default -> code;
     };
   }

@@ -372,7 +372,7 @@ public final class Balancer {
       // If the copy returns, the primary announces any cooldown that still holds.
       memory.release(now.segment());
     }
-    // A node that is being filled has no baseline to compare with. WarmUp watches its lag instead.
+    // A node that is being filled has no baseline to compare with.
     // Undoing a relief would bring the overload back. Its target can pass the segment on instead.
     if (!freedSpace && !relief && (firstOrder || decision.is(MoveKind.BALANCE))) {
       evaluator.begin(decision, self, now, nowNanos);

@@ -119,7 +119,8 @@ record PendingDecision(
    * @param arriving the nodes at which something of a copy from here has arrived lately
    */
   boolean isOverdue(SortedSet<NodeId> arriving, long nowNanos) {
-    boolean ships = move instanceof MoveCopy && wanted != null && arriving.contains(target);
+    boolean queues = is(MoveKind.SPREAD) || (move instanceof MoveCopy && wanted != null);
+    boolean ships = queues && arriving.contains(target);
     return !ships && nowNanos - untilNanos >= 0;
   }
 

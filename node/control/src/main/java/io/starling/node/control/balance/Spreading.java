@@ -18,7 +18,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -134,17 +136,8 @@ final class Spreading {
     if (toFill.isEmpty() || waits) {
       return new TreeMap<>();
     }
-    TreeMap<NodeId, Integer> rolesMax = new TreeMap<>();
-    for (NodeId node : toFill) {
-      // A node that sheds load while it is filled would get the same roles back.
-      rolesMax.put(node, loads.report(node).load().outlook().hasShed() ? 0 : warmUp.rolesMax(node));
-    }
     SortedMap<Integer, Configuration> present = around.configurations();
-    SortedMap<Integer, Placement<NodeId>> steps =
-        plans.steps(
-            present,
-            new FillPlans.Input(replicas, sites(around, loads, fillingFirst(around)), rolesMax));
-
+    SortedMap<Integer, Placement<NodeId>> steps = plan(around, loads, toFill);
     for (NodeId node : toFill) {
       if (steps.entrySet().stream()
           .anyMatch(step -> brings(step.getValue(), present.get(step.getKey()), node))) {
@@ -164,6 +157,44 @@ final class Spreading {
                 refusedBy.apply(step.getKey()).stream()
                     .anyMatch(node -> brings(step.getValue(), present.get(step.getKey()), node)));
     return steps;
+  }
+
+  /**
+   * Roles travel with copies, which saves a handover each. So a node that may not have all of its
+   * roles yet first gets the copies that come without one. Only when it has those do the others
+   * stop waiting for their roles.
+   */
+  private SortedMap<Integer, Placement<NodeId>> plan(
+      BalancerInput around, ReportedCluster loads, Set<NodeId> toFill) {
+    SortedMap<Integer, Configuration> present = around.configurations();
+    SortedMap<NodeId, Site> sites = sites(around, loads, fillingFirst(around));
+    TreeMap<NodeId, Integer> finalRoles = new TreeMap<>();
+    TreeMap<NodeId, Integer> rolesNow = new TreeMap<>();
+    TreeMap<NodeId, Integer> rolesLeft = new TreeMap<>();
+    for (NodeId node : toFill) {
+      // A node that sheds load while it is filled would get the same roles back.
+      boolean sheds = loads.report(node).load().outlook().hasShed();
+      int allowed = sheds ? 0 : warmUp.rolesMax(node);
+      finalRoles.put(node, sheds ? 0 : Integer.MAX_VALUE);
+      rolesNow.put(node, allowed);
+      rolesLeft.put(node, allowed - counts.roles(node));
+    }
+    SortedMap<Integer, Placement<NodeId>> steps =
+        plans.steps(present, new FillPlans.Input(replicas, sites, finalRoles));
+    if (rolesNow.equals(finalRoles)) {
+      return steps;
+    }
+    steps
+        .entrySet()
+        .removeIf(
+            step -> {
+              NodeId leader = step.getValue().primary();
+              return !leader.equals(Objects.requireNonNull(present.get(step.getKey())).primary())
+                  && rolesLeft.merge(leader, -1, Integer::sum) < 0;
+            });
+    return steps.isEmpty()
+        ? plans.steps(present, new FillPlans.Input(replicas, sites, rolesNow))
+        : steps;
   }
 
   /** The nodes that get no copies by count, because they forecast to be full soon. */

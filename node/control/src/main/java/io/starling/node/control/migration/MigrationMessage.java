@@ -15,8 +15,17 @@ public sealed interface MigrationMessage {
   record Offer(long number, int segment, long epoch, MoveKind kind, long bytes)
       implements MigrationMessage {}
 
-  /** Target to source: there is room for it. */
-  record Granted(long number) implements MigrationMessage {}
+  /**
+   * Target to source: there is room for it.
+   *
+   * @param clientsWait whether requests queue at the target, which may answer no heartbeats of the
+   *     source yet
+   */
+  record Granted(long number, boolean clientsWait) implements MigrationMessage {
+    public Granted(long number) {
+      this(number, /* clientsWait= */ false);
+    }
+  }
 
   /** Target to source: not now. */
   record Declined(long number, DeclineReason reason) implements MigrationMessage {}

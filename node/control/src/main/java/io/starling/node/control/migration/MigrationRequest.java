@@ -8,4 +8,8 @@ import io.starling.storage.id.NodeId;
  *
  * @param bytes estimated size of one replica
  */
-public record MigrationRequest(Placement<NodeId> placement, MoveKind kind, long bytes) {}
+public record MigrationRequest(Placement<NodeId> placement, MoveKind kind, long bytes) {
+
+  /** The files, trees and agreement of a move take about as long as copying this much. */
+  public static final int FIXED_BYTES = 250_000;
+}

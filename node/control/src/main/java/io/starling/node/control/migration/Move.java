@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** One segment on its way to other members, as its source sees it. */
 final class Move {
@@ -18,7 +19,6 @@ final class Move {
   private final long begunAtNanos;
   private final int attempt;
   private final String lastError;
-  private final Placement<NodeId> placement;
 
   /** The newcomers, and the number of the offer to each. */
   private final TreeMap<NodeId, Long> offers = new TreeMap<>();
@@ -34,10 +34,6 @@ final class Move {
     this.wanted = wanted;
     this.attempt = before.count() + 1;
     this.lastError = before.lastError();
-    this.placement =
-        before.answersBadly() && wanted.kind() == MoveKind.DRAIN
-            ? ledByMember(from, wanted.placement())
-            : wanted.placement();
     this.begunAtNanos = nowNanos;
     this.offerAtNanos = nowNanos;
     this.advancedAtNanos = nowNanos;
@@ -47,15 +43,6 @@ final class Move {
         offers.put(node, number++);
       }
     }
-  }
-
-  /** A newcomer that answers reads badly can hold a copy all the same. */
-  private static Placement<NodeId> ledByMember(Configuration from, Placement<NodeId> wanted) {
-    return wanted.members().stream()
-        .filter(from::hasMember)
-        .findFirst()
-        .map(member -> new Placement<>(member, wanted.members()))
-        .orElse(wanted);
   }
 
   Configuration from() {
@@ -68,7 +55,17 @@ final class Move {
 
   /** Where the segment goes once all newcomers have room. */
   Placement<NodeId> placement() {
-    return placement;
+    return wanted.placement();
+  }
+
+  /** False if only the primary role moves. */
+  boolean copies() {
+    return !offers.isEmpty();
+  }
+
+  /** The present members and the targets. */
+  Stream<NodeId> involved() {
+    return Stream.concat(from.members().stream(), offers.keySet().stream());
   }
 
   long begunAtNanos() {
@@ -99,13 +96,9 @@ final class Move {
     return advancedAtNanos;
   }
 
-  /**
-   * What came of the attempts before.
-   *
-   * @param answersBadly whether a newcomer was found to answer reads badly
-   */
-  record Tries(int count, String lastError, boolean answersBadly) {
-    static final Tries NONE = new Tries(0, "", false);
+  /** What came of the attempts before. */
+  record Tries(int count, String lastError) {
+    static final Tries NONE = new Tries(0, "");
   }
 
   /** As others may see it. */
@@ -156,6 +149,9 @@ final class Move {
 
   /** Whether it is still the way from where the segment is to where it is wanted. */
   boolean leads(Configuration known, MigrationRequest now) {
-    return known.equals(from) && now.placement().members().equals(wanted.placement().members());
+    return known.equals(from)
+        && (copies()
+            ? now.placement().members().equals(wanted.placement().members())
+            : now.kind() == wanted.kind() && now.placement().equals(wanted.placement()));
   }
 }

@@ -12,6 +12,7 @@ import io.starling.node.control.migration.MigrationMessage.TakeBack;
 import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
 import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.protocol.TargetConfiguration.Haste;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's part in all moves: takes what is wanted of its own segments to their replicas as room
@@ -31,8 +33,14 @@ public final class Mover {
   private final InboundReservations inbound;
   private final OutboundMigrations outbound;
   private final Probations probations;
+  private final Clients clients;
+  private final MoveWindow window;
   private final TreeMap<Integer, Configuration> known = new TreeMap<>();
   private final TreeMap<Integer, MigrationRequest> wanted = new TreeMap<>();
+
+  /** The last offer of each segment to this node, until its epoch ends. */
+  private final TreeMap<Integer, Offer> offers = new TreeMap<>();
+
   private Predicate<NodeId> stays = node -> true;
 
   private AdmissionState standing = new AdmissionState(false, false, 0, 0);
@@ -66,11 +74,16 @@ public final class Mover {
   /**
    * @param firstNumber grows from one process of this node to the next
    */
-  public Mover(NodeId self, MigrationSettings settings, long firstNumber, Output output) {
+  public Mover(
+      NodeId self, MigrationSettings settings, long firstNumber, Clients clients, Output output) {
     this.self = self;
     this.output = output;
     this.inbound = new InboundReservations(settings);
-    this.outbound = new OutboundMigrations(settings, firstNumber, output::send, output::happened);
+    this.clients = clients;
+    this.window = new MoveWindow(clients);
+    this.outbound =
+        new OutboundMigrations(
+            settings, firstNumber, clients, window, output::send, output::happened);
     this.probations = new Probations(self, settings.probation().toNanos());
   }
 
@@ -87,10 +100,7 @@ public final class Mover {
     known.put(now.segment(), now);
     outbound.adopted(now, nowNanos);
     if (former != null) {
-      MigrationRequest wish = wanted.get(now.segment());
-      MoveKind why =
-          wish != null && wish.placement().members().equals(now.members()) ? wish.kind() : null;
-      probations.adopted(former, now, why, nowNanos);
+      probations.adopted(former, now, causeOf(former, now), nowNanos);
       boolean sameRoles =
           former.members().equals(now.members()) && former.primary().equals(now.primary());
       if (!sameRoles) {
@@ -98,7 +108,24 @@ public final class Mover {
         wanted.remove(now.segment());
       }
     }
+    offers.computeIfPresent(
+        now.segment(), (segment, offer) -> offer.epoch() < now.epoch() ? null : offer);
     return Optional.ofNullable(former);
+  }
+
+  /** Why the members have changed, if this node was the source or the target. */
+  private @Nullable MoveKind causeOf(Configuration former, Configuration now) {
+    MigrationRequest wish = wanted.get(now.segment());
+    Offer offer = offers.get(now.segment());
+    if (offer != null && offer.epoch() == former.epoch()) {
+      return offer.kind();
+    }
+    return wish != null && wish.placement().members().equals(now.members()) ? wish.kind() : null;
+  }
+
+  /** Sets the copy rate that is kept even if clients wait; 0 if there is none. */
+  public void require(double bytesPerSecond) {
+    window.require(bytesPerSecond);
   }
 
   /**
@@ -126,7 +153,7 @@ public final class Mover {
   /** Lets time pass. */
   public void tick(AdmissionState own, long nowNanos) {
     standing = own;
-    probations.tick(own, nowNanos);
+    probations.tick(own, clients.arePresent(), nowNanos);
     if (own.leaving()) {
       inbound.revoke();
     }
@@ -141,15 +168,16 @@ public final class Mover {
     outbound.lost(segment, target, nowNanos);
   }
 
-  /** Begins what has had to wait for moves that are over by now, if there are such. */
+  /** Starts the queued moves that may start by now. */
   public void goOn(long nowNanos) {
-    outbound.takeStartable().forEach(segment -> aimAt(segment, nowNanos));
+    outbound.startQueued(nowNanos).forEach(segment -> aimAt(segment, nowNanos));
   }
 
   private void aimAll(long nowNanos) {
 
     outbound.beginRound();
     aim(known, nowNanos);
+    goOn(nowNanos);
   }
 
   private void aimAt(int segment, long nowNanos) {
@@ -176,7 +204,19 @@ public final class Mover {
     Placement<NodeId> placement =
         wish == null ? present : outbound.towards(configuration, wish, nowNanos);
     return new TargetConfiguration(
-        configuration.epoch(), placement, probations.keepers(configuration.segment(), stays));
+        configuration.epoch(),
+        placement,
+        probations.keepers(configuration.segment(), stays),
+        wish == null || placement.equals(present)
+            ? Haste.CAUTIOUS
+            : hasteOf(configuration.segment(), wish.kind()));
+  }
+
+  private Haste hasteOf(int segment, MoveKind kind) {
+    return switch (kind) {
+      case FILL, SPREAD, DRAIN -> Haste.DIRECT;
+      case BALANCE, UNDO, MANUAL -> clients.waitFor(segment) ? Haste.URGENT : Haste.CAUTIOUS;
+    };
   }
 
   /** Takes a message of another node. */
@@ -188,10 +228,18 @@ public final class Mover {
         if (!renewal) {
           output.admit(inbound.admitted());
         }
+        if (answer instanceof Granted) {
+          offers.put(offer.segment(), offer);
+          answer = new Granted(offer.number(), clients.waitAt(self));
+        }
         output.send(from, answer);
       }
-      case Granted granted ->
-          outbound.granted(from, granted.number()).ifPresent(segment -> aimAt(segment, nowNanos));
+      case Granted granted -> {
+        if (granted.clientsWait()) {
+          window.toldOfQueue(from, nowNanos);
+        }
+        outbound.granted(from, granted.number()).ifPresent(segment -> aimAt(segment, nowNanos));
+      }
       case Declined declined ->
           outbound.declined(from, declined.number(), declined.reason(), nowNanos);
       case Ended ended -> {
@@ -225,7 +273,13 @@ public final class Mover {
           if (from != null && from.primary().equals(self)) {
             for (NodeId node : request.placement().members()) {
               if (!from.hasMember(node)) {
-                copies.add(new WantedCopy(from, request, node, outbound.isRefused(segment)));
+                copies.add(
+                    new WantedCopy(
+                        from,
+                        request,
+                        node,
+                        outbound.isRefused(segment),
+                        clients.waitFor(segment)));
               }
             }
           }
@@ -240,12 +294,22 @@ public final class Mover {
 
   /** Segments on their way away from this node. */
   public int movesOut() {
-    return outbound.moves().size();
+    return outbound.copying();
   }
 
-  /** Copies on their way away from this node. */
+  /** Whether a move is held back because clients wait, or have just done so. */
+  public boolean isYielding() {
+    return outbound.isYielding();
+  }
+
+  /** Whether any move from this node has started, or waits to. */
+  public boolean hasMovesOut() {
+    return outbound.hasMoves();
+  }
+
+  /** Copies on their way away from this node, and those that are next. */
   public List<MoveView> views() {
-    return outbound.moves().stream().map(Move::view).toList();
+    return outbound.views();
   }
 
   /** Segments of which this node is the primary, and to which going back is quick. */

@@ -8,9 +8,8 @@ import io.starling.node.control.migration.Move.Tries;
 import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -20,13 +19,13 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Tracks the migrations for which this node is the source.
  *
  * <pre>
- * requested -> OFFERED: below the concurrency limit, and not backing off after a failure
+ * requested -> OFFERED: the {@link MoveWindow} admits it, and it is not backing off after a failure
  * OFFERED   -> MOVING:  every target has reserved capacity; the replica starts the transfer
  * OFFERED   -> ended:   a target declined or did not respond
  * any       -> ended:   a new epoch was decided, the request was withdrawn, a target is down
@@ -38,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class OutboundMigrations {
   /** So often a node is asked before it counts as a refusal that it does not take a copy. */
   private static final int OFFERS = 5;
+
+  /** A move that has come no further for this long no longer keeps the next from starting. */
+  private static final Duration STUCK = Duration.ofSeconds(10);
 
   private final MigrationSettings settings;
   private final BiConsumer<NodeId, MigrationMessage> output;
@@ -56,13 +58,9 @@ final class OutboundMigrations {
 
   private long nextNumber;
 
-  /**
-   * Segments that wait for the concurrency limit of their kind, and the moves that count against
-   * it.
-   */
-  private final EnumMap<MoveKind, TreeSet<Integer>> waiting = new EnumMap<>(MoveKind.class);
-
-  private final EnumMap<MoveKind, Integer> running = new EnumMap<>(MoveKind.class);
+  private final MoveQueue queue = new MoveQueue();
+  private final MoveWindow window;
+  private final Clients clients;
 
   /**
    * @param firstNumber grows from one process of this node to the next
@@ -70,10 +68,14 @@ final class OutboundMigrations {
   OutboundMigrations(
       MigrationSettings settings,
       long firstNumber,
+      Clients clients,
+      MoveWindow window,
       BiConsumer<NodeId, MigrationMessage> output,
       Consumer<MoveEvent> events) {
     this.settings = settings;
     this.nextNumber = firstNumber;
+    this.clients = clients;
+    this.window = window;
     this.output = output;
     this.events = events;
   }
@@ -88,34 +90,61 @@ final class OutboundMigrations {
       undo(move, "the requested placement changed");
       move = null;
     }
-    List<NodeId> members = request.placement().members();
-    if (known.members().containsAll(members)) {
+    Placement<NodeId> present = new Placement<>(known.primary(), known.members());
+    if (move != null) {
+      return move.isGranted() ? move.placement() : present;
+    }
+    // A role that fills a node can wait. Any other is passed at once.
+    boolean waits = request.kind() == MoveKind.SPREAD && !request.placement().equals(present);
+    if (!waits && known.members().containsAll(request.placement().members())) {
       tries.remove(known.segment());
       return request.placement();
     }
-    if (move == null) {
-      move = beginIfAllowed(known, request, nowNanos);
+    Long paused = pausedUntilNanos.get(known.segment());
+    if (paused == null || nowNanos - paused >= 0) {
+      queue.put(new QueuedMove(known, request, clients.workOf(known.segment())));
     }
-    return move != null && move.isGranted()
-        ? move.placement()
-        : new Placement<>(known.primary(), known.members());
+    return present;
   }
 
   /** All segments are about to be asked for, with {@link #towards}. */
   void beginRound() {
-    waiting.clear();
+    queue.clear();
   }
 
-  /** Removes and returns the waiting segments that the concurrency limits allow now. */
-  List<Integer> takeStartable() {
-    List<Integer> startable = new ArrayList<>();
-    waiting.forEach(
-        (kind, segments) -> {
-          for (int free = freeSlots(kind); free > 0 && !segments.isEmpty(); free--) {
-            startable.add(segments.removeFirst());
-          }
-        });
-    return startable;
+  /** Starts the queued moves that may start now, and returns the segments that need no grant. */
+  List<Integer> startQueued(long nowNanos) {
+    List<NodeId> involved =
+        Stream.concat(
+                moves.values().stream().flatMap(Move::involved),
+                queue.next(kind -> 1).stream().flatMap(next -> next.involved().stream()))
+            .distinct()
+            .toList();
+    window.observe(involved, nowNanos);
+    List<Integer> granted = new ArrayList<>();
+    for (MoveKind kind : MoveKind.values()) {
+      List<Move> running = ofKind(kind);
+      int free = settings.outMax(kind) - running.size();
+      int moving = (int) running.stream().filter(move -> !isStuck(move, nowNanos)).count();
+      for (int started = 0; started < free; started++) {
+        QueuedMove next = queue.first(kind);
+        if (next == null || !window.admits(next, moving + started, nowNanos)) {
+          break;
+        }
+        if (begin(next, nowNanos).isGranted()) {
+          granted.add(next.segment());
+        }
+      }
+    }
+    return granted;
+  }
+
+  private List<Move> ofKind(MoveKind kind) {
+    return moves.values().stream().filter(move -> move.wanted().kind() == kind).toList();
+  }
+
+  private static boolean isStuck(Move move, long nowNanos) {
+    return nowNanos - move.advancedAtNanos() > STUCK.toNanos();
   }
 
   /** A segment is wanted nowhere else any more. */
@@ -127,28 +156,16 @@ final class OutboundMigrations {
     tries.remove(segment);
   }
 
-  private @Nullable Move beginIfAllowed(
-      Configuration known, MigrationRequest request, long nowNanos) {
-    Long paused = pausedUntilNanos.get(known.segment());
-    boolean rests = paused != null && nowNanos - paused < 0;
-    if (rests) {
-      return null;
-    }
-    if (freeSlots(request.kind()) <= 0) {
-      waiting.computeIfAbsent(request.kind(), unused -> new TreeSet<>()).add(known.segment());
-      return null;
-    }
-    pausedUntilNanos.remove(known.segment());
-    Move begun = new Move(known, request, nextNumber, tried(known.segment()), nowNanos);
+  private Move begin(QueuedMove next, long nowNanos) {
+    int segment = next.segment();
+    queue.remove(segment);
+    window.started(next, nowNanos);
+    pausedUntilNanos.remove(segment);
+    Move begun = new Move(next.from(), next.request(), nextNumber, tried(segment), nowNanos);
     nextNumber += begun.offers().size();
-    moves.put(known.segment(), begun);
-    running.merge(request.kind(), 1, Integer::sum);
+    moves.put(segment, begun);
     offerIfDue(begun, nowNanos);
     return begun;
-  }
-
-  private int freeSlots(MoveKind kind) {
-    return settings.outMax(kind) - running.getOrDefault(kind, 0);
   }
 
   /** Whether a segment's last attempt failed, unless it only has to queue or is moving again. */
@@ -243,35 +260,41 @@ final class OutboundMigrations {
   private void giveUp(Move move, String why, long nowNanos) {
     undo(move, why);
     queuedAtTarget.remove(move.from().segment());
-    boolean answersBadly = tried(move.from().segment()).answersBadly();
-    tries.put(move.from().segment(), new Tries(move.attempt(), why, answersBadly));
+    tries.put(move.from().segment(), new Tries(move.attempt(), why));
     pausedUntilNanos.put(move.from().segment(), nowNanos + settings.declinedPause().toNanos());
   }
 
   private void undo(Move move, String why) {
     end(move);
-    events.accept(
-        move.isGranted()
-            ? new MoveEvent.Undone(move.view(), why)
-            : new MoveEvent.TurnedAway(move.view(), why));
+    if (move.copies()) {
+      events.accept(
+          move.isGranted()
+              ? new MoveEvent.Undone(move.view(), why)
+              : new MoveEvent.TurnedAway(move.view(), why));
+    }
   }
 
   private void end(Move move) {
     moves.remove(move.from().segment());
-    running.merge(move.wanted().kind(), -1, Integer::sum);
     move.offers().forEach((node, number) -> output.accept(node, new Ended(number)));
   }
 
   /** This node is not the primary of a segment any more, or the segment is in another epoch. */
   void adopted(Configuration now, long nowNanos) {
     Move move = moves.get(now.segment());
+    queue.remove(now.segment());
     tries.remove(now.segment());
     if (move == null || move.from().equals(now)) {
       return;
     }
     if (now.members().containsAll(move.offers().keySet())) {
       end(move);
-      events.accept(new MoveEvent.Arrived(move.view(), nowNanos - move.begunAtNanos()));
+      if (move.copies()) {
+        move.offers().keySet().forEach(node -> arrivals.put(node, nowNanos));
+        events.accept(new MoveEvent.Arrived(move.view(), nowNanos - move.begunAtNanos()));
+      } else if (now.primary().equals(move.placement().primary())) {
+        arrivals.put(now.primary(), nowNanos);
+      }
     } else {
       undo(move, "the segment's configuration changed");
     }
@@ -329,12 +352,41 @@ final class OutboundMigrations {
       return false;
     }
     giveUp(move, failed.why(), nowNanos);
-    tries.put(failed.segment(), new Tries(move.attempt(), failed.why(), /* answersBadly= */ true));
     events.accept(new MoveEvent.Refused(move.view(), failed.newcomer(), failed.why()));
     return true;
   }
 
-  Collection<Move> moves() {
-    return moves.values();
+  boolean isYielding() {
+    return !queue.isEmpty() && window.isNarrowed();
+  }
+
+  boolean hasMoves() {
+    return !moves.isEmpty() || !queue.isEmpty();
+  }
+
+  /** The copies that have started, and those that are next, up to the limit of their kind. */
+  List<MoveView> views() {
+    Stream<MoveView> next =
+        queue.next(kind -> Math.max(0, settings.outMax(kind) - ofKind(kind).size())).stream()
+            .map(this::view);
+    return Stream.concat(moves.values().stream().map(Move::view), next)
+        .filter(view -> !view.newcomers().isEmpty())
+        .toList();
+  }
+
+  private MoveView view(QueuedMove move) {
+    Tries before = tried(move.segment());
+    return new MoveView(
+        move.from(),
+        move.request(),
+        move.newcomers(),
+        /* granted= */ false,
+        before.count() + 1,
+        before.lastError());
+  }
+
+  /** How many copies have started. */
+  int copying() {
+    return (int) moves.values().stream().filter(Move::copies).count();
   }
 }

@@ -26,7 +26,7 @@ final class Probations {
   /**
    * A segment has gone from one configuration to the next.
    *
-   * @param kind why, if this node has wanted it
+   * @param kind why, if this node knows
    */
   void adopted(Configuration former, Configuration now, @Nullable MoveKind kind, long nowNanos) {
     running.remove(now.segment());
@@ -40,17 +40,19 @@ final class Probations {
   }
 
   /** Ends what is over, or costs too much. */
-  void tick(AdmissionState own, long nowNanos) {
-    running.values().removeIf(each -> nowNanos - each.untilNanos >= 0 || burdens(each, own));
+  void tick(AdmissionState own, boolean hasClients, long nowNanos) {
+    running
+        .values()
+        .removeIf(each -> nowNanos - each.untilNanos >= 0 || burdens(each, own, hasClients));
   }
 
   /**
    * A kept copy gets every write, so its node is not relieved yet. Sending them also costs the
    * primary, which is worth it only for a move that may be rolled back.
    */
-  private static boolean burdens(Probation probation, AdmissionState own) {
+  private static boolean burdens(Probation probation, AdmissionState own, boolean hasClients) {
     return probation.departed.stream().anyMatch(own.saturated()::contains)
-        || (own.busy() && probation.view.kind() == MoveKind.SPREAD);
+        || (hasClients && probation.view.kind() == MoveKind.SPREAD);
   }
 
   /** Who is to keep a copy of a segment that it is no member of, as far as it stays. */

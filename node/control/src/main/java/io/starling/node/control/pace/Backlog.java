@@ -3,8 +3,8 @@ package io.starling.node.control.pace;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.MoveStatus;
 import io.starling.gossip.status.PaceReport;
+import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.WantedCopy;
-import io.starling.node.replication.throttle.MoveBucket;
 import io.starling.storage.id.NodeId;
 import java.util.Comparator;
 import java.util.Map;
@@ -64,7 +64,7 @@ final class Backlog {
       if (now != null) {
         work += before.getValue() - now;
       } else if (configuration != null && configuration.hasMember(before.getKey().target())) {
-        work += before.getValue() + MoveBucket.BEGIN_BYTES;
+        work += before.getValue() + MigrationRequest.FIXED_BYTES;
       }
     }
     return work;
@@ -84,7 +84,7 @@ final class Backlog {
     for (WantedCopy copy : view.copies()) {
       if (!copy.refused()) {
         long bytes = remaining.getOrDefault(new Copy(copy.from().segment(), copy.target()), 0L);
-        work.merge(copy.target(), (double) bytes + MoveBucket.BEGIN_BYTES, Double::sum);
+        work.merge(copy.target(), (double) bytes + MigrationRequest.FIXED_BYTES, Double::sum);
       }
     }
     return work;
@@ -95,7 +95,7 @@ final class Backlog {
     if (observedSeconds < (doneWork > 0 ? OBSERVED_SECONDS_MIN : AVERAGE_SECONDS / 2)) {
       return 0;
     }
-    double work = bytes() + (double) remaining.size() * MoveBucket.BEGIN_BYTES;
+    double work = bytes() + (double) remaining.size() * MigrationRequest.FIXED_BYTES;
     return Math.min(PaceReport.STALLED_SECONDS, work * observedSeconds / Math.max(0, doneWork));
   }
 }

@@ -7,20 +7,33 @@ import java.time.Duration;
  * The rate at which a node may copy. Each rule overrides those before it:
  *
  * <ol>
- *   <li>With clients, use idle CPU time, as far as that causes no delay.
+ *   <li>With clients, the rate grows while it is used and CPU time is idle. It halves, down to a
+ *       minimum, while requests queue here or delays are unusually long.
  *   <li>Keep the floors of the deadlines and of the operator.
  *   <li>Do not endanger leases, and stay within the operator's ceiling.
  * </ol>
  */
 final class MovePace {
-  /** Copying and clients count as present for this long after they were last seen. */
-  private static final double PRESENT_SECONDS = 3;
+  /** About a fiftieth of a core at each end. */
+  static final double RATE_MIN = 5e6;
 
-  private static final double USED_SECONDS = 0.25;
-  private static final double REPORTED_SECONDS = 1;
+  /** The growth in a second until the rate is first cut, and afterwards. */
+  private static final double FIRST_GROWTH = 5;
+
+  private static final double GROWTH = 1.4;
+
+  /** Delays are unusual if they are this much longer than without copying, and twice as long. */
+  private static final double TOLERANCE_MILLIS = 20;
+
+  private static final double USUAL_SECONDS = 10;
+
+  /** Copying counts as going on for this long after the last frame. */
+  private static final double COPYING_SECONDS = 3;
+
+  private static final double USED_SECONDS = 1;
 
   /** A limit of which less than this part is used is not what holds the copies back. */
-  private static final double BINDING = 0.6;
+  private static final double BINDING = 0.3;
 
   /** Moves must still end, since they may be what relieves the node. */
   private static final double LEASE_RATE_MIN = 500e3;
@@ -28,16 +41,17 @@ final class MovePace {
   private static final double LEASE_INCREASE_PER_SECOND = 1;
 
   private final Duration lease;
-  private final IdleShare idle = new IdleShare();
-  private final DelayProbe probe = new DelayProbe();
-  private double sinceCopySeconds = PRESENT_SECONDS;
-  private double sinceClientSeconds = PRESENT_SECONDS;
-  private double used;
+  private double sinceCopySeconds = COPYING_SECONDS;
+  private double usualMillis;
   private double usedShare;
+  private double growth = FIRST_GROWTH;
+  private Bound tolerated = new Bound(RATE_MIN, PaceLimit.CPU);
   private double leaseRate = Double.POSITIVE_INFINITY;
-  private Bound bound = new Bound(Double.POSITIVE_INFINITY, PaceLimit.NONE);
+  private Bound bound = Bound.NONE;
 
   private record Bound(double rate, PaceLimit cause) {
+    static final Bound NONE = new Bound(Double.POSITIVE_INFINITY, PaceLimit.NONE);
+
     Bound atMost(double other, PaceLimit why) {
       return other <= rate ? new Bound(other, why) : this;
     }
@@ -53,57 +67,72 @@ final class MovePace {
 
   /** Returns the rate until the next sample. */
   double next(PaceSample sample, double deadlineFloor, PaceLimits limits) {
-    observe(sample);
-    Bound next = new Bound(Double.POSITIVE_INFINITY, PaceLimit.NONE);
-    boolean hasClients = sinceClientSeconds < PRESENT_SECONDS;
-    if (hasClients) {
-      next = next.atMost(idle.rate(sample.cpu(), used), PaceLimit.CPU);
-    }
-    if (hasClients && isCopying()) {
-      next =
-          next.atMost(
-              probe.next(sample, used, Math.max(deadlineFloor, limits.floor())), PaceLimit.DELAY);
+    double used = sample.copiedBytes() / sample.seconds();
+    sinceCopySeconds = used > 0 ? 0 : sinceCopySeconds + sample.seconds();
+    usedShare += sample.weight(USED_SECONDS) * (used / bound.rate() - usedShare);
+    if (isCopying()) {
+      adapt(sample, used);
     } else {
-      probe.rest(sample);
+      rest(sample);
+    }
+    if (isCopying() && sample.delays().endanger(lease)) {
+      leaseRate = Math.max(LEASE_RATE_MIN, Math.min(leaseRate, Math.max(used, RATE_MIN)) / 2);
+    } else {
+      leaseRate *= 1 + LEASE_INCREASE_PER_SECOND * sample.seconds();
     }
     bound =
-        next.atLeast(deadlineFloor, PaceLimit.DEADLINE)
+        (sample.hasClients() ? tolerated : Bound.NONE)
+            .atLeast(deadlineFloor, PaceLimit.DEADLINE)
             .atLeast(limits.floor(), PaceLimit.FLOOR)
             .atMost(leaseRate, PaceLimit.LEASE)
             .atMost(limits.ceiling(), PaceLimit.CEILING);
     return bound.rate();
   }
 
-  private void observe(PaceSample sample) {
-    sinceCopySeconds = sample.chargedBytes() > 0 ? 0 : sinceCopySeconds + sample.seconds();
-    sinceClientSeconds = sample.hasClients() ? 0 : sinceClientSeconds + sample.seconds();
-    double rate = sample.chargedBytes() / sample.seconds();
-    usedShare += sample.weight(REPORTED_SECONDS) * (rate / bound.rate() - usedShare);
-    if (!probe.isProbing()) {
-      used += sample.weight(USED_SECONDS) * (rate - used);
+  private void adapt(PaceSample sample, double used) {
+    boolean delayed = sample.delays().total() > delayMaxMillis();
+    if (sample.clientsWait() || delayed) {
+      growth = GROWTH;
+      tolerated =
+          new Bound(
+              Math.max(RATE_MIN, tolerated.rate() / 2),
+              sample.clientsWait() ? PaceLimit.CPU : PaceLimit.DELAY);
+    } else if (!sample.hasIdleCpu()) {
+      tolerated = new Bound(tolerated.rate(), PaceLimit.CPU);
+    } else if (used >= BINDING * tolerated.rate()) {
+      tolerated =
+          new Bound(
+              tolerated.rate() * Math.pow(growth, Math.min(1, sample.seconds())),
+              tolerated.cause());
     }
-    idle.observe(sample, isCopying());
-    if (isCopying() && sample.delays().endanger(lease)) {
-      leaseRate =
-          Math.max(LEASE_RATE_MIN, Math.min(leaseRate, Math.max(used, DelayProbe.RATE_MIN)) / 2);
-    } else {
-      leaseRate *= 1 + LEASE_INCREASE_PER_SECOND * sample.seconds();
+    // A delay that stays at the minimum rate has another cause.
+    if (delayed && used <= RATE_MIN) {
+      learnUsual(sample);
     }
+  }
+
+  private void rest(PaceSample sample) {
+    growth = FIRST_GROWTH;
+    tolerated = new Bound(RATE_MIN, PaceLimit.CPU);
+    learnUsual(sample);
+  }
+
+  /** Clipped, so that a single stall does not pass for usual. */
+  private void learnUsual(PaceSample sample) {
+    double millis = Math.min(sample.delays().total(), delayMaxMillis());
+    usualMillis += sample.weight(USUAL_SECONDS) * (millis - usualMillis);
+  }
+
+  private double delayMaxMillis() {
+    return usualMillis + Math.max(TOLERANCE_MILLIS, usualMillis);
   }
 
   boolean isCopying() {
-    return sinceCopySeconds < PRESENT_SECONDS;
+    return sinceCopySeconds < COPYING_SECONDS;
   }
 
-  /** What holds back the copies, if there are any. */
+  /** What holds back the streams, if there are any. */
   PaceLimit limit() {
-    return usedShare < BINDING && leaseRate > DelayProbe.RATE_MIN
-        ? PaceLimit.TRANSFER
-        : bound.cause();
-  }
-
-  /** The rate that takes this many cores. */
-  double rateOf(double cores) {
-    return idle.rateOf(cores);
+    return usedShare < BINDING && leaseRate > RATE_MIN ? PaceLimit.TRANSFER : bound.cause();
   }
 }

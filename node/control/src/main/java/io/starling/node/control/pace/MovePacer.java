@@ -9,6 +9,7 @@ import io.starling.gossip.status.PaceLimit;
 import io.starling.gossip.status.PaceReport;
 import io.starling.gossip.status.PaceReport.Floor;
 import io.starling.node.control.learned.LearnedValues;
+import io.starling.node.control.migration.WantedCopy;
 import io.starling.node.control.pace.Deadlines.Due;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -33,11 +34,11 @@ public final class MovePacer {
   /** For verifying, ramping and switching the last copy. */
   private static final double SWITCH_SECONDS = 5;
 
-  /** Of the cores: more for copying would deepen the overload that the moves should end. */
-  private static final double RELIEF_SHARE = 0.25;
-
-  /** The same before the peak has come. */
-  private static final double PEAK_SHARE = 0.5;
+  /**
+   * For each core, the rate of copies for which requests wait: about a fifth of its time. Their
+   * targets get every write while they are filled, so a slower copy would cost more.
+   */
+  private static final double RELIEF_RATE = 64e6;
 
   private static final double RELIEF_SECONDS_MIN = 30;
 
@@ -52,6 +53,11 @@ public final class MovePacer {
   private List<Floor> floors = List.of();
   private double cores = 1;
   private double floor;
+  private double firmRate;
+
+  /** Set once a firm deadline would be missed, and kept while there is one. */
+  private boolean behind;
+
   private double targetCeiling = Double.POSITIVE_INFINITY;
 
   /**
@@ -71,7 +77,7 @@ public final class MovePacer {
   /** Returns the rate that the node may use until the next sample. */
   public double next(PaceSample sample, PaceLimits limits) {
     nowSeconds += sample.seconds();
-    cores = sample.cpu().cores();
+    cores = sample.cores();
     double allowed = pace.next(sample, floor, limits);
     rate.observe(sample, pace.isCopying(), pace.limit());
     return allowed;
@@ -83,7 +89,9 @@ public final class MovePacer {
     plannedAtSeconds = nowSeconds;
     Deadlines.Found due = deadlines.find(view, limits.repairGoal(), reliefSeconds(), nowSeconds);
     deadline = due.earliest();
-    floors = floors(due.byTarget(), backlog.workByTarget(view), limits.ceiling());
+    SortedMap<NodeId, Double> firm = firmRates(due.byTarget(), backlog.workByTarget(view));
+    firmRate = firm.values().stream().mapToDouble(Double::doubleValue).sum();
+    floors = floors(firm, view, limits.ceiling());
     double sending = floors.isEmpty() ? 0 : floors.getFirst().bytesPerSecond();
     double receiving = 0;
     targetCeiling = lowestCeiling(due.byTarget().keySet(), view);
@@ -102,28 +110,41 @@ public final class MovePacer {
   }
 
   private double reliefSeconds() {
-    return Math.max(RELIEF_SECONDS_MIN, backlog.bytes() / pace.rateOf(RELIEF_SHARE * cores));
+    return Math.max(RELIEF_SECONDS_MIN, backlog.bytes() / (RELIEF_RATE * cores));
   }
 
   /**
-   * This node's floor, then the highest of its targets'. Copies to one target start in no order of
-   * urgency, so the earliest deadline applies to all of them.
+   * The rate to each target that its deadline needs; empty while the present pace will do. Copies
+   * to one target start in no order of urgency, so the earliest deadline applies to all of them.
    */
-  private List<Floor> floors(
-      SortedMap<NodeId, Due> due, SortedMap<NodeId, Double> work, double ceiling) {
-    double total = work.values().stream().mapToDouble(Double::doubleValue).sum();
-    TreeMap<NodeId, Double> needed = new TreeMap<>();
+  private SortedMap<NodeId, Double> firmRates(
+      SortedMap<NodeId, Due> due, SortedMap<NodeId, Double> work) {
+    MoveDeadline first =
+        due.values().stream().map(Due::firm).reduce(MoveDeadline.NONE, MoveDeadline::orEarlier);
+    behind = first.exists() && (behind || backlog.secondsLeft() > copySeconds(first));
+    TreeMap<NodeId, Double> rates = new TreeMap<>();
     work.forEach(
         (target, bytes) -> {
-          Due end = due.getOrDefault(target, Due.NONE);
-          double share = end.peak().seconds() > 0 ? PEAK_SHARE : RELIEF_SHARE;
-          double forPeak =
-              Math.min(rateFor(bytes, end.peak()), pace.rateOf(share * cores) * bytes / total);
-          double least = Math.max(forPeak, rateFor(bytes, end.firm()));
-          if (least > 0) {
-            needed.put(target, Math.min(least, ceiling));
+          MoveDeadline end = due.getOrDefault(target, Due.NONE).firm();
+          if (behind && end.exists()) {
+            rates.put(target, bytes / copySeconds(end));
           }
         });
+    return rates;
+  }
+
+  /** This node's floor, then the highest of its targets'. */
+  private List<Floor> floors(SortedMap<NodeId, Double> firm, PaceView view, double ceiling) {
+    TreeMap<NodeId, Double> needed = new TreeMap<>(firm);
+    List<NodeId> relieving =
+        view.copies().stream()
+            .filter(copy -> copy.urgent() && !copy.refused())
+            .map(WantedCopy::target)
+            .distinct()
+            .toList();
+    relieving.forEach(
+        target -> needed.merge(target, RELIEF_RATE * cores / relieving.size(), Math::max));
+    needed.replaceAll((target, least) -> Math.min(least, ceiling));
     if (needed.isEmpty()) {
       return List.of();
     }
@@ -137,8 +158,13 @@ public final class MovePacer {
         .toList();
   }
 
-  private static double rateFor(double bytes, MoveDeadline end) {
-    return end.exists() ? bytes / Math.max(1, COPY_SHARE * end.seconds() - SWITCH_SECONDS) : 0;
+  private static double copySeconds(MoveDeadline end) {
+    return Math.max(1, COPY_SHARE * end.seconds() - SWITCH_SECONDS);
+  }
+
+  /** The rate at which this node starts copies even if clients wait; 0 if they may hold it back. */
+  public double requiredRate(PaceLimits limits) {
+    return Math.min(limits.ceiling(), Math.max(firmRate, limits.floor()));
   }
 
   /** The targets to which this node may be sending in another primary's place. */
@@ -171,10 +197,27 @@ public final class MovePacer {
     return targetCeiling;
   }
 
-  public PaceReport report(PaceLimits limits) {
+  private PaceLimit limit(PaceLimits limits, boolean yielding) {
+    PaceLimit streams = pace.limit();
+    if (streams == PaceLimit.CEILING || streams == PaceLimit.LEASE) {
+      return streams;
+    }
+    if (firmRate > limits.floor()) {
+      return PaceLimit.DEADLINE;
+    }
+    if (yielding && streams != PaceLimit.DEADLINE) {
+      return limits.floor() > 0 ? PaceLimit.FLOOR : PaceLimit.CPU;
+    }
+    return streams;
+  }
+
+  /**
+   * @param yielding whether moves wait to start because of clients
+   */
+  public PaceReport report(PaceLimits limits, boolean yielding) {
     return new PaceReport(
         (float) rate.present(),
-        pace.isCopying() || !backlog.isEmpty() ? pace.limit() : PaceLimit.NONE,
+        pace.isCopying() || !backlog.isEmpty() ? limit(limits, yielding) : PaceLimit.NONE,
         (float) limits.ceiling(),
         (float) Math.min(rate.lasting(), limits.ceiling()),
         backlog.bytes(),

@@ -6,24 +6,19 @@ import java.time.Duration;
  * What a node has measured since the previous sample, about a quarter of a second ago.
  *
  * @param copiedBytes sent and received
- * @param chargedBytes the same, plus the charges for starting streams
  * @param hasClients whether anybody would notice a delay
+ * @param clientsWait whether requests queue at this node
+ * @param cores what the process may use
+ * @param hasIdleCpu whether both that quota and the machine have time to spare
  */
 public record PaceSample(
     double seconds,
     double copiedBytes,
-    double chargedBytes,
     boolean hasClients,
-    Cpu cpu,
+    boolean clientsWait,
+    double cores,
+    boolean hasIdleCpu,
     Delays delays) {
-  /**
-   * CPU time, in cores.
-   *
-   * @param cores what the process may use
-   * @param idle the part of that which neither it nor another process used
-   * @param background what it used for anything but requests
-   */
-  public record Cpu(double cores, double idle, double background) {}
 
   /**
    * Delays in milliseconds.

@@ -38,7 +38,7 @@ class MoverTest {
   private final List<String> said = new ArrayList<>();
   private final List<MoveEvent> events = new ArrayList<>();
   private final TreeMap<Integer, TargetConfiguration> aims = new TreeMap<>();
-  private final Mover mover = new Mover(id(1), SETTINGS, 100, new Told());
+  private final Mover mover = new Mover(id(1), SETTINGS, 100, new FakeClients(), new Told());
   private Predicate<NodeId> stays = node -> true;
   private long now = 1000 * SECOND;
 
@@ -179,20 +179,6 @@ class MoverTest {
         .map(MoveEvent.Refused.class::cast)
         .map(refused -> refused.by().low() + ": " + refused.why())
         .toList();
-  }
-
-  /** Whoever leaves would never be rid of it otherwise. */
-  @Test
-  void aMemberLeadsWhatANodeIsRidOfIfTheNewcomerAnswersReadsBadly() {
-    adopt(1, 1, 1, 2, 3);
-    want(MoveKind.DRAIN, 4, 2, 3, 4);
-    receive(4, new Granted(100));
-    assertEquals(placement(4, 2, 3, 4), aim());
-    mover.rampFailed(new RampFailed(SEGMENT, 1, id(4), "it is slow"), now);
-    now += SETTINGS.declinedPause().toNanos();
-    tick();
-    receive(4, new Granted(101));
-    assertEquals(placement(2, 2, 3, 4), aim());
   }
 
   /** Node 5 still keeps the copy that it had before the last move. */

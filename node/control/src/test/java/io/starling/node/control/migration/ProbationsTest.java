@@ -17,7 +17,7 @@ final class ProbationsTest {
     return Arrays.stream(low).mapToObj(each -> new NodeId(0, each)).toList();
   }
 
-  private static boolean keepsCopy(MoveKind kind, boolean busy, List<NodeId> saturated) {
+  private static boolean keepsCopy(MoveKind kind, boolean hasClients, List<NodeId> saturated) {
     NodeId self = new NodeId(0, 1);
     Probations probations = new Probations(self, 100);
     probations.adopted(
@@ -25,8 +25,8 @@ final class ProbationsTest {
         new Configuration(SEGMENT, 2, self, ids(1, 2, 4)),
         kind,
         0);
-    probations.tick(new AdmissionState(false, busy, 1000, 1000, saturated), 1);
-    probations.tick(new AdmissionState(false, false, 1000, 1000), 2);
+    probations.tick(new AdmissionState(false, false, 1000, 1000, saturated), hasClients, 1);
+    probations.tick(new AdmissionState(false, false, 1000, 1000), false, 2);
     return probations.keepers(SEGMENT, node -> true).equals(ids(3));
   }
 
@@ -38,7 +38,8 @@ final class ProbationsTest {
 
   @ParameterizedTest
   @CsvSource({"SPREAD, true, false", "SPREAD, false, true", "BALANCE, true, true"})
-  void aBusyPrimaryKeepsNoFormerMemberOfAFill(MoveKind kind, boolean busy, boolean kept) {
-    assertEquals(kept, keepsCopy(kind, busy, List.of()));
+  void aClusterWithClientsKeepsNoFormerMemberOfAFill(
+      MoveKind kind, boolean hasClients, boolean kept) {
+    assertEquals(kept, keepsCopy(kind, hasClients, List.of()));
   }
 }

@@ -3,7 +3,6 @@ package io.starling.node.control.pace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.gossip.status.PaceLimit;
-import io.starling.node.control.pace.PaceSample.Cpu;
 import io.starling.node.control.pace.PaceSample.Delays;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -36,10 +35,11 @@ class MovePaceTest {
     double bytes = 0;
     for (int i = 0; i < seconds / STEP; i++) {
       double rate = Math.min(allowed, otherEnd);
-      Cpu cpu = new Cpu(cores, Math.max(0, cores - requestCores - rate * cost), rate * cost);
+      double busy = (requestCores + rate * cost) / cores;
       allowed =
           pace.next(
-              new PaceSample(STEP, rate * STEP, rate * STEP, clients, cpu, delays.apply(rate)),
+              new PaceSample(
+                  STEP, rate * STEP, clients, busy >= 1, cores, busy < 0.85, delays.apply(rate)),
               deadlineFloor,
               limits);
       bytes += rate * STEP;

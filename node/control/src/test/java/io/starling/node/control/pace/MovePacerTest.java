@@ -63,6 +63,7 @@ class MovePacerTest {
   private double targetCeiling = 1e9;
   private Runnable eachSecond = () -> {};
   private boolean refused;
+  private boolean urgent;
   private int second;
   private double copied;
   private double rate;
@@ -229,13 +230,7 @@ class MovePacerTest {
     eachSecond.run();
     copied += rate;
     PaceSample sample =
-        new PaceSample(
-            1,
-            rate,
-            rate,
-            true,
-            new PaceSample.Cpu(2, 0, 25e-9 * rate),
-            new PaceSample.Delays(1, 0, 0, 0));
+        new PaceSample(1, rate, true, true, 2, false, new PaceSample.Delays(1, 0, 0, 0));
     rate = Double.POSITIVE_INFINITY;
     pacers.forEach(
         (node, pacer) -> {
@@ -249,7 +244,8 @@ class MovePacerTest {
               report(
                   NodeLifecycle.STAYS,
                   LoadReport.UNKNOWN,
-                  new MovesReport(view.progress(), 0, 0, 0, 0, false, pacer.report(limits))));
+                  new MovesReport(
+                      view.progress(), 0, 0, 0, 0, false, pacer.report(limits, false))));
         });
   }
 
@@ -268,7 +264,8 @@ class MovePacerTest {
                 now,
                 new MigrationRequest(new Placement<>(PRIMARY, NEXT), kind, BYTES),
                 TARGET,
-                refused));
+                refused,
+                urgent));
       }
     }
     MoveStatus running =

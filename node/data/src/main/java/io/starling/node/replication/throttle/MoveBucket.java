@@ -5,17 +5,6 @@ package io.starling.node.replication.throttle;
  * whole rate. It may be overdrawn. Thread-safe; the lock is taken per frame, never per request.
  */
 public final class MoveBucket {
-  /**
-   * The charge for starting a stream: its files, trees and agreement take about as long as copying
-   * this much.
-   */
-  public static final int BEGIN_BYTES = 250_000;
-
-  /** Small copies start in groups that share their disk syncs, and pay this part of it. */
-  private static final int SMALL_PART = 8;
-
-  private static final double BEGIN_SECONDS_MAX = 0.25;
-  private static final double BEGIN_DEBT_SECONDS_MAX = 1;
   private static final double SAVED_SECONDS_MAX = 0.04;
 
   /** After a debt, this much may be saved instead, so that late ticks do not lower the rate. */
@@ -32,7 +21,6 @@ public final class MoveBucket {
   private boolean started;
   private long filledAtNanos;
   private long copied;
-  private long charged;
 
   /**
    * Sets the rate; infinite is no limit.
@@ -53,11 +41,6 @@ public final class MoveBucket {
     return copied;
   }
 
-  /** The same, plus the charges for starting streams. */
-  public synchronized long chargedBytes() {
-    return charged;
-  }
-
   synchronized int frameBytesMax() {
     return (int)
         Math.max(
@@ -66,24 +49,6 @@ public final class MoveBucket {
 
   synchronized void spend(long bytes) {
     copied += bytes;
-    charge(bytes);
-  }
-
-  /**
-   * The later copies of a move start whatever is owed. Their repeated attempts must not pile up a
-   * debt.
-   */
-  synchronized void begin(boolean small) {
-    if (owedSeconds() > BEGIN_DEBT_SECONDS_MAX) {
-      return;
-    }
-    charge(
-        (long) Math.min(BEGIN_BYTES, BEGIN_SECONDS_MAX * bytesPerSecond)
-            / (small ? SMALL_PART : 1));
-  }
-
-  private void charge(long bytes) {
-    charged += bytes;
     if (!Double.isInfinite(bytesPerSecond)) {
       saved -= bytes;
     }

@@ -109,19 +109,9 @@ public final class MoveBudget {
     busyUntilNanos.put(node, untilNanos);
   }
 
-  /**
-   * Another stream to a node has begun.
-   *
-   * @param paid by an attempt that the node turned away. Charging each attempt would starve the
-   *     streams that keep the node busy.
-   */
-  public void begun(NodeId to, boolean small, boolean paid) {
-    if (!small) {
-      shipping.merge(to, 1, Integer::sum);
-    }
-    if (!paid) {
-      bucket.begin(small);
-    }
+  /** Another stream to a node has begun, and is not small. */
+  public void begun(NodeId to) {
+    shipping.merge(to, 1, Integer::sum);
   }
 
   /**

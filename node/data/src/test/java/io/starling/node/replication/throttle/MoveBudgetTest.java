@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.id.NodeId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,16 +35,6 @@ class MoveBudgetTest {
     budget.tick(99 * MILLI);
     assertEquals(List.of(), done);
     budget.tick(101 * MILLI);
-    assertEquals(List.of("a"), done);
-  }
-
-  @Test
-  void anAttemptThatIsAlreadyPaidHoldsNoStreamBack() {
-    budget.limit(1_000_000, 0);
-    budget.begun(NODE, false, true);
-    goOn("a", 0);
-    budget.begun(OTHER, false, false);
-    goOn("b", 0);
     assertEquals(List.of("a"), done);
   }
 
@@ -124,18 +113,6 @@ class MoveBudgetTest {
   }
 
   @Test
-  void aStreamThatBeginsIsPaidForBeforeTheNextBegins() {
-    budget.limit(1_000_000, 0);
-    budget.begun(NODE, false, false);
-    budget.shipped(NODE);
-    budget.tick(249 * MILLI);
-    assertFalse(budget.mayBegin(NODE, false));
-    budget.tick(250 * MILLI);
-    assertTrue(budget.mayBegin(NODE, false));
-    assertEquals(0, budget.spentBytes());
-  }
-
-  @Test
   void noMoreStreamsBeginWhileAnythingIsOwed() {
     budget.limit(1_000_000, 0);
     budget.spend(100_000, 0);
@@ -149,7 +126,7 @@ class MoveBudgetTest {
   void aStreamBeginsWhenOneOfThoseToItsNodeHasCome() {
     for (int i = 0; i < 2; i++) {
       assertTrue(budget.mayBegin(NODE, false));
-      budget.begun(NODE, false, false);
+      budget.begun(NODE);
     }
     budget.tick(0);
     assertFalse(budget.mayBegin(NODE, false));
@@ -160,12 +137,10 @@ class MoveBudgetTest {
 
   @Test
   void aSmallCopyWaitsForNoStream() {
-    budget.begun(NODE, false, false);
-    budget.begun(NODE, false, false);
+    budget.begun(NODE);
+    budget.begun(NODE);
     assertTrue(budget.mayBegin(NODE, true));
-    budget.begun(NODE, true, false);
-    budget.shipped(NODE);
-    assertTrue(budget.mayBegin(NODE, false), "it took no turn");
+    assertFalse(budget.mayBegin(NODE, false));
   }
 
   @Test
@@ -195,20 +170,5 @@ class MoveBudgetTest {
     assertEquals(List.of("a"), done);
     budget.tick(100 * MILLI);
     assertEquals(List.of("a", "b"), done);
-  }
-
-  @Test
-  void repeatedAttemptsPileUpNoDebt() {
-    NodeId target = new NodeId(1, 1);
-    MoveBudget slow = new MoveBudget(1, 0);
-    slow.limit(30_000, 0);
-    for (int i = 0; i < 1_000; i++) {
-      slow.begun(target, false, false);
-      slow.shipped(target);
-    }
-
-    slow.tick(Duration.ofSeconds(2).toNanos());
-
-    assertTrue(slow.mayBegin(target, false));
   }
 }

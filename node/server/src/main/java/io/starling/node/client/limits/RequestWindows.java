@@ -46,6 +46,11 @@ public final class RequestWindows {
     return Math.max(limit - limit / 8, answered * TARGET_NANOS / elapsedNanos);
   }
 
+  /** Whether half of the loop's total is in use. */
+  boolean areCrowded() {
+    return 2 * totalKeys >= keysLimit || 2 * totalBytes >= bytesLimit;
+  }
+
   /** The unanswered requests of one connection. */
   public final class Window {
     private long keys;

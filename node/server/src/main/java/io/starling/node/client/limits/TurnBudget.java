@@ -92,6 +92,11 @@ public final class TurnBudget {
     return windows.new Window();
   }
 
+  /** Whether a connection awaits its turn, or unanswered requests pile up. */
+  public boolean hasQueue() {
+    return !line.isEmpty() || windows.areCrowded();
+  }
+
   private boolean isSpent() {
     return taken >= REQUESTS_MAX || isOverworked();
   }

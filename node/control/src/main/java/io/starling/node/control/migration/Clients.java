@@ -1,0 +1,19 @@
+package io.starling.node.control.migration;
+
+import io.starling.storage.id.NodeId;
+
+/** What a {@link Mover} asks about the clients, to which its moves yield. */
+public interface Clients {
+
+  /** Whether the cluster serves anybody who would notice a delay. */
+  boolean arePresent();
+
+  /** Whether requests queue at a node, or did a moment ago. */
+  boolean waitAt(NodeId node);
+
+  /** Whether a segment moves because requests wait for one of its members. */
+  boolean waitFor(int segment);
+
+  /** A segment's recent work on this node, in any unit that is the same for all. */
+  double workOf(int segment);
+}

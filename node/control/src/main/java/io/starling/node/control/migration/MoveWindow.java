@@ -1,0 +1,110 @@
+package io.starling.node.control.migration;
+
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Decides when a source starts its next move (docs/design/migration.md#pace). Most of a move's cost
+ * is fixed, and fits into idle time unless many moves come at once.
+ *
+ * <ul>
+ *   <li>Without clients there is no limit.
+ *   <li>With clients, one move runs at a time. That doubles with each second in which nobody waits.
+ *   <li>While requests queue at a node that a move involves, it starts only after a pause.
+ *   <li>A minimum rate overrides both.
+ * </ul>
+ */
+final class MoveWindow {
+  /** From one start to the next while clients wait, so that the work still ends. */
+  static final Duration PAUSE = Duration.ofMillis(1_500);
+
+  private static final Duration DOUBLING = Duration.ofSeconds(1);
+  private static final int DOUBLINGS_MAX = 10;
+
+  /** A target tells of its queue once a move, and when it renews a grant. */
+  private static final Duration TOLD_FOR = Duration.ofMillis(500);
+
+  /** The starts that the minimum rate is owed may pile up for this long, between two rounds. */
+  private static final Duration OWED_MAX = Duration.ofMillis(500);
+
+  private final Clients clients;
+  private final TreeMap<NodeId, Long> toldAtNanos = new TreeMap<>();
+  private double bytesPerSecondMin;
+  private boolean active;
+  private boolean narrowed;
+  private long calmSinceNanos;
+  private long pausedUntilNanos;
+  private long owedFromNanos;
+
+  MoveWindow(Clients clients) {
+    this.clients = clients;
+  }
+
+  /** Sets the rate that a deadline or the operator requires; 0 if none. */
+  void require(double bytesPerSecond) {
+    bytesPerSecondMin = bytesPerSecond;
+  }
+
+  /** A target has said that requests queue there. */
+  void toldOfQueue(NodeId target, long nowNanos) {
+    toldAtNanos.put(target, nowNanos);
+  }
+
+  /**
+   * Call it before {@link #admits}.
+   *
+   * @param involved the nodes of the moves that run or are next; empty if there are none
+   */
+  void observe(List<NodeId> involved, long nowNanos) {
+    toldAtNanos.values().removeIf(told -> nowNanos - told >= TOLD_FOR.toNanos());
+    if (!active) {
+      pausedUntilNanos = nowNanos;
+      owedFromNanos = nowNanos;
+    }
+    boolean waiting = clients.arePresent() && waitAtAny(involved);
+    if (!active || waiting) {
+      calmSinceNanos = nowNanos;
+    }
+    narrowed = waiting || (narrowed && active && nowNanos - calmSinceNanos < DOUBLING.toNanos());
+    active = !involved.isEmpty() || (active && nowNanos - pausedUntilNanos < 0);
+  }
+
+  /**
+   * Whether a move may start now.
+   *
+   * @param running the moves of its kind that are getting on
+   */
+  boolean admits(QueuedMove move, int running, long nowNanos) {
+    if (!clients.arePresent() || (bytesPerSecondMin > 0 && nowNanos - owedFromNanos >= 0)) {
+      return true;
+    }
+    long doublings = (nowNanos - calmSinceNanos) / DOUBLING.toNanos();
+    return running < 1 << Math.min(DOUBLINGS_MAX, doublings)
+        && (endsTheWait(move) || nowNanos - pausedUntilNanos >= 0 || !waitAtAny(move.involved()));
+  }
+
+  /** Waiting for the queue to go would be futile. */
+  private boolean endsTheWait(QueuedMove move) {
+    return move.request().kind() == MoveKind.UNDO || clients.waitFor(move.segment());
+  }
+
+  void started(QueuedMove move, long nowNanos) {
+    pausedUntilNanos = nowNanos + PAUSE.toNanos();
+    if (bytesPerSecondMin > 0) {
+      long owed = Math.clamp(nowNanos - owedFromNanos, 0, OWED_MAX.toNanos());
+      double seconds = move.work() / Math.max(1e3, bytesPerSecondMin);
+      owedFromNanos = nowNanos - owed + (long) (seconds * 1e9);
+    }
+  }
+
+  /** Whether waiting clients keep the window at one move. */
+  boolean isNarrowed() {
+    return narrowed;
+  }
+
+  private boolean waitAtAny(List<NodeId> nodes) {
+    return nodes.stream().anyMatch(node -> toldAtNanos.containsKey(node) || clients.waitAt(node));
+  }
+}

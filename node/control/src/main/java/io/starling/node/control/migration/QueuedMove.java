@@ -1,0 +1,45 @@
+package io.starling.node.control.migration;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.storage.id.NodeId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A move that waits for the {@link MoveWindow}.
+ *
+ * @param load the work that its segment causes here
+ */
+record QueuedMove(Configuration from, MigrationRequest request, double load) {
+
+  /** The most load for each byte first, so that the first moves relieve most. */
+  static final Comparator<QueuedMove> ORDER =
+      Comparator.<QueuedMove>comparingDouble(move -> -move.relief() / move.work())
+          .thenComparingInt(QueuedMove::segment);
+
+  /** A primary does about three times the work of a backup. */
+  private static final double BACKUP_SHARE = 1.0 / 3;
+
+  int segment() {
+    return from.segment();
+  }
+
+  List<NodeId> newcomers() {
+    return request.placement().members().stream().filter(node -> !from.hasMember(node)).toList();
+  }
+
+  /** The present members and the targets. */
+  List<NodeId> involved() {
+    return Stream.concat(from.members().stream(), newcomers().stream()).toList();
+  }
+
+  /** In bytes to copy. */
+  double work() {
+    return MigrationRequest.FIXED_BYTES + (double) request.bytes() * newcomers().size();
+  }
+
+  private double relief() {
+    return request.placement().primary().equals(from.primary()) ? BACKUP_SHARE * load : load;
+  }
+}

@@ -1,0 +1,47 @@
+package io.starling.node.loop;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Notices within a tenth of a second that requests queue for a loop. The loop's lag does not show
+ * that, because backpressure keeps the queue in the sockets. Belongs to its loop.
+ */
+final class QueueDetector {
+  /** A burst that is worked off sooner is no queue. */
+  private static final long STANDING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Time without a queue counts this many times, so a queue must stand for most of the time. */
+  private static final int RELIEF_FACTOR = 4;
+
+  /** Longer than the pauses of a CPU quota. Whoever had sent a request has waited this long. */
+  private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
+
+  private BooleanSupplier connectionsHeld = () -> false;
+  private long tickedAtNanos;
+  private long standingNanos;
+
+  QueueDetector(long nowNanos) {
+    this.tickedAtNanos = nowNanos;
+  }
+
+  /** Takes the test whether the loop holds back requests of its connections. */
+  void watch(BooleanSupplier held) {
+    connectionsHeld = held;
+  }
+
+  /**
+   * Returns whether clients wait.
+   *
+   * @param pacing whether requests wait because the loop has used up its work budget
+   */
+  boolean tick(long nowNanos, long lateNanos, boolean pacing) {
+    long elapsed = nowNanos - tickedAtNanos;
+    tickedAtNanos = nowNanos;
+    boolean held = pacing || connectionsHeld.getAsBoolean();
+    // What arrived during a pause says nothing about the time before its end.
+    long change = held ? Math.min(elapsed, STANDING_NANOS / 2) : -RELIEF_FACTOR * elapsed;
+    standingNanos = Math.clamp(standingNanos + change, 0, STANDING_NANOS);
+    return standingNanos == STANDING_NANOS || lateNanos >= STALL_NANOS;
+  }
+}
