@@ -49,6 +49,7 @@ public final class Machine implements SimulatedDisk.Observer {
   private Stay stay = Stay.PRESENT;
   private boolean stopping;
   private boolean shortOfMemory;
+  private boolean clientsWait;
   private List<MaintenanceWindow> maintenance = List.of();
 
   private record Journalled(Version version, long position) {}
@@ -128,6 +129,15 @@ public final class Machine implements SimulatedDisk.Observer {
   /** Its memory runs short, or does so no more: who runs out of it is killed. */
   public void setShortOfMemory(boolean isShort) {
     shortOfMemory = isShort;
+  }
+
+  /** Makes its node report a queue of requests, to which moves yield. */
+  public void setClientsWait(boolean wait) {
+    clientsWait = wait;
+  }
+
+  boolean hasWaitingClients() {
+    return clientsWait;
   }
 
   /** Whether it has too little memory now. */

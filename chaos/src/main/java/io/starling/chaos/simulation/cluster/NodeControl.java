@@ -219,6 +219,11 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   }
 
   @Override
+  public boolean hasWaitingClients(NodeId node) {
+    return shard.waitingClients().areAt(node, machine.now().monotonicNanos());
+  }
+
+  @Override
   public LoadSample sampleLoad(Now now) {
     return load.sample(shard, now);
   }

@@ -220,6 +220,9 @@ public final class NodeProcess {
 
   private void tick() {
     Now now = now();
+    if (machine.hasWaitingClients()) {
+      shard.waitingClients().noteHere(now.monotonicNanos());
+    }
     if (!sleeping || now.monotonicNanos() - wakeAtNanos >= 0) {
       shard.tick(now);
       QuiescenceCheck.run(shard);

@@ -78,6 +78,52 @@ class GrowthTest {
     assertTrue(stage.latest(0).hasMember(newcomer.id()));
   }
 
+  /** The other sources hear of the queue by heartbeats, and of the newcomer's in its grants. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void aJoinYieldsToAQueueAtAnyOfItsNodesAndStillEnds(int queueAt) {
+    Duration free = join(-1);
+    Duration yielding = join(queueAt);
+
+    // Each of three sources makes eight copies, with a pause of 1.5 s between two.
+    assertTrue(free.toMillis() < 7_000, "without a queue it took " + free);
+    assertTrue(yielding.toMillis() > 9_000, "with a queue it took " + yielding);
+    assertEquals(List.of(), failures);
+  }
+
+  /** The time from the first copy until the fourth node has its share. */
+  private Duration join(int queueAt) {
+    SplittableRandom random = new SplittableRandom(1);
+    Stage stage =
+        new Stage(
+            random.split(),
+            unused -> defaultNodes(/* zones= */ 1).ofSize(3, 4, new SegmentLayout(SEGMENTS)),
+            Sabotage.NONE);
+    List<Machine> machines = stage.cluster().machines();
+    stage.cluster().start(FeatureLevel.LATEST);
+    stage.settle();
+    machines.forEach(machine -> machine.setClientsWait(machine.index() == queueAt));
+    Machine newcomer = machines.getLast();
+    Duration step = Duration.ofMillis(10);
+    Duration copying = Duration.ZERO;
+    for (int steps = 0; steps < 9_000; steps++) {
+      if (steps == 3_000) {
+        newcomer.join();
+      }
+      read(machines.get(random.nextInt(3)), random.nextInt(SEGMENTS));
+      stage.pass(step);
+      long copies =
+          IntStream.range(0, SEGMENTS)
+              .filter(each -> stage.latest(each).hasMember(newcomer.id()))
+              .count();
+      if (copies >= 3 * SEGMENTS / 4) {
+        return copying;
+      }
+      copying = copies > 0 ? copying.plus(step) : copying;
+    }
+    throw new AssertionError("the node was not filled");
+  }
+
   private void read(Machine machine, int segment) {
     if (machine.process().shard().replica(segment) == null) {
       return;
@@ -95,9 +141,13 @@ class GrowthTest {
   }
 
   private static RunCharacter defaultNodes() {
+    return defaultNodes(/* zones= */ 3);
+  }
+
+  private static RunCharacter defaultNodes(int zones) {
     return new RunCharacter(
         /* replicas= */ 3,
-        /* zones= */ 3,
+        zones,
         MACHINES,
         /* startsWith= */ 3,
         /* restless= */ false,

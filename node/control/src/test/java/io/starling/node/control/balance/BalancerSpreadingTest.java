@@ -1,5 +1,6 @@
 package io.starling.node.control.balance;
 
+
 import static io.starling.node.control.balance.World.id;
 import static io.starling.node.control.balance.World.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -76,14 +77,36 @@ class BalancerSpreadingTest extends BalancerFixture {
   }
 
   @Test
-  void aNewcomerGetsCopiesFirstAndRolesAsItIsWarm() {
+  void rolesTravelWithCopiesOnceTheNewcomerHasTakenPlainOnes() {
+    World world = three(96, 0);
+    world.operationsPerSecond = 1000;
+    decide(world, 20);
+    world.nodes.add(id(4));
+    decide(world);
+    SortedMap<Integer, MigrationRequest> plain = pending(world, MoveKind.SPREAD);
+    plain.values().forEach(wanted -> assertEquals(id(1), wanted.placement().primary()));
+    plain.entrySet().stream()
+        .limit(12)
+        .forEach(each -> comesTrue(world, each.getKey(), each.getValue()));
+
+    decide(world, 30);
+
+    SortedMap<Integer, MigrationRequest> led = pending(world, MoveKind.SPREAD);
+    led.values().removeIf(wanted -> !wanted.placement().primary().equals(id(4)));
+    assertEquals(8, led.size(), "its fair share of those that node 1 leads");
+    led.keySet()
+        .forEach(segment -> assertFalse(world.configurations.get(segment).hasMember(id(4))));
+  }
+
+  @Test
+  void aNewcomerThatIsStillColdGetsCopiesAndNoRoles() {
     World world = three(96, 0);
     world.operationsPerSecond = 1000;
     decide(world, 20);
     world.nodes.add(id(4));
     decide(world);
     SortedMap<Integer, MigrationRequest> copies = pending(world, MoveKind.SPREAD);
-    assertTrue(copies.size() >= 20, () -> "only " + copies.size());
+    assertTrue(copies.size() >= 12, () -> "only " + copies.size());
     copies.forEach(
         (segment, wanted) -> {
           assertEquals(id(1), wanted.placement().primary());

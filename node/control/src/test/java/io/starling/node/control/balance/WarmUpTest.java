@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.NodeStatus;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class WarmUpTest {
   private static final long SECOND = 1_000_000_000;
 
-  /** Of which a node should have 64: it is given those with the seventh step. */
+  /** Of which a node should have 64. */
   private static final int ROLES = 256;
 
   private final World world = new World(4);
@@ -25,6 +26,14 @@ class WarmUpTest {
   @BeforeEach
   void clientsAsk() {
     world.operationsPerSecond = 1000;
+    holdCopies(15);
+  }
+
+  private void holdCopies(int count) {
+    world.configurations.clear();
+    for (int segment = 0; segment < count; segment++) {
+      world.configurations.put(segment, new Configuration(segment, 1, id(1), world.nodes));
+    }
   }
 
   private int rolesAfter(int seconds) {
@@ -33,37 +42,6 @@ class WarmUpTest {
       warmUp.observe(world.around().statuses(), ROLES, now);
     }
     return warmUp.rolesMax(id(4));
-  }
-
-  @Test
-  void mayLeadNothingAtFirstAndTwiceAsMuchWithEachCalmWhile() {
-    assertEquals(0, rolesAfter(10));
-    assertEquals(1, rolesAfter(1));
-    assertEquals(3, rolesAfter(2));
-    assertEquals(7, rolesAfter(2));
-    assertTrue(warmUp.isWarming(id(4)));
-    rolesAfter(30);
-    assertFalse(warmUp.isWarming(id(4)));
-  }
-
-  @Test
-  void isGivenNoMoreWhileItsLoopsAreLate() {
-    world.lagMillis.put(id(4), 300.0);
-    assertEquals(0, rolesAfter(60));
-    world.lagMillis.put(id(4), 10.0);
-    assertEquals(0, rolesAfter(1));
-    assertEquals(1, rolesAfter(1));
-    assertEquals(3, rolesAfter(2));
-    world.lagMillis.put(id(4), 300.0);
-    assertEquals(3, rolesAfter(20));
-  }
-
-  @Test
-  void isGivenNoMoreWhileItsCompilersTakeAllOfItsCpu() {
-    world.backgroundCpu.put(id(4), 4.0);
-    assertEquals(1, rolesAfter(60));
-    world.backgroundCpu.put(id(4), 3.0);
-    assertEquals(3, rolesAfter(2));
   }
 
   @Test
@@ -90,24 +68,7 @@ class WarmUpTest {
     }
     assertEquals(0, rolesAfter(9));
     assertEquals(1, rolesAfter(1));
-    assertEquals(3, rolesAfter(2));
-  }
-
-  /** A machine that is too small for all of them does not keep one from its share. */
-  @Test
-  void isNotLateIfAllAre() {
-    world.nodes.forEach(node -> world.lagMillis.put(node, 300.0));
-    assertEquals(1, rolesAfter(11));
-  }
-
-  @Test
-  void takesAsLongAsTheSettingsSay() {
-    warmUp = new WarmUp(Duration.ofMinutes(7));
-    assertEquals(1, rolesAfter(11));
-    assertEquals(1, rolesAfter(59));
-    assertEquals(3, rolesAfter(1));
-    assertEquals(63, rolesAfter(299));
-    assertEquals(127, rolesAfter(1));
+    assertEquals(10, rolesAfter(2));
   }
 
   @Test
@@ -120,5 +81,37 @@ class WarmUpTest {
   void waitsForNothingIfNobodyIsDisturbed() {
     world.operationsPerSecond = 0;
     assertEquals(Integer.MAX_VALUE, rolesAfter(1));
+  }
+
+  @Test
+  void mayLeadNothingAtFirstAndThenEvenlyMore() {
+    assertEquals(0, rolesAfter(10));
+    assertEquals(1, rolesAfter(1));
+    assertEquals(33, rolesAfter(7));
+    assertTrue(warmUp.isWarming(id(4)));
+    rolesAfter(7);
+    assertFalse(warmUp.isWarming(id(4)));
+  }
+
+  @Test
+  void leadsNothingUntilItHasSomeCopies() {
+    holdCopies(14);
+    assertEquals(0, rolesAfter(30));
+    holdCopies(15);
+    assertEquals(1, rolesAfter(1));
+  }
+
+  @Test
+  void leadsInTheEndIfItGetsNoMoreCopies() {
+    holdCopies(3);
+    assertEquals(0, rolesAfter(60));
+    assertEquals(1, rolesAfter(1));
+  }
+
+  @Test
+  void takesAsLongAsTheSettingsSay() {
+    warmUp = new WarmUp(Duration.ofMinutes(8));
+    assertEquals(1, rolesAfter(11));
+    assertEquals(33, rolesAfter(240));
   }
 }

@@ -11,10 +11,8 @@ import io.starling.gossip.status.Growth;
 import io.starling.gossip.status.GrowthReport;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
-import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoadAhead;
 import io.starling.gossip.status.LoadReport;
-import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.MoveCause;
 import io.starling.gossip.status.MoveDeadline;
 import io.starling.gossip.status.MoveDeadline.Cause;
@@ -41,8 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Saturated nodes replace a member's copies of 6 GB, which takes 750 s without a deadline. A stream
- * runs at the lowest rate of primary, backup and target, which know each other only by their
+ * Saturated nodes replace a member's copies of 6 GB, which takes 1,200 s without a deadline. A
+ * stream runs at the lowest rate of primary, backup and target, which know each other only by their
  * reports.
  */
 class MovePacerTest {
@@ -77,17 +75,17 @@ class MovePacerTest {
   void withoutADeadlineTheEndIsPredictedAndTheRateRemembered() {
     runUntil(100);
     assertEquals(MoveDeadline.NONE, pace().deadline());
-    assertEquals(650, pace().secondsLeft(), 15);
-    assertEquals(5.2e9, (double) pace().remainingBytes(), 5e7);
-    runUntil(1000);
-    assertEquals(750, second, 5);
+    assertEquals(1100, pace().secondsLeft(), 25);
+    assertEquals(5.5e9, (double) pace().remainingBytes(), 5e7);
+    runUntil(1500);
+    assertEquals(1200, second, 5);
     for (int i = 0; i < 10; i++) {
       rate = 0;
       step();
     }
     assertEquals(PaceLimit.NONE, pace().limit());
-    assertEquals(8e6, PaceReport.fillRate(reports.values()), 1e5);
-    assertEquals(8e6, pace().copyBytesPerSecond(), 1e5);
+    assertEquals(5e6, PaceReport.fillRate(reports.values()), 1e5);
+    assertEquals(5e6, pace().copyBytesPerSecond(), 1e5);
   }
 
   @Test
@@ -127,9 +125,24 @@ class MovePacerTest {
   }
 
   @Test
-  void aForecastPeakDoesNotRecedeWithItsHorizon() {
+  void aForecastPeakIsReportedAndOverridesNoClients() {
     departing(load(0.5, new LoadAhead(2 * DUE, 0.5f, 0, 0.5f, 0)));
-    assertMeets(Cause.PEAK);
+    runUntil(DUE / 2);
+    assertEquals(Cause.PEAK, pace().deadline().cause());
+    assertEquals(DUE / 2.0, pace().deadline().seconds(), 2, "it does not recede with its horizon");
+    assertTrue(pace().isLate());
+    assertEquals(MovePace.RATE_MIN, rate);
+    assertEquals(0, pacers.get(PRIMARY).requiredRate(new PaceLimits(0, 1e9, Duration.ZERO)));
+  }
+
+  @Test
+  void aDeadlineThatThePresentPaceMeetsOverridesNothing() {
+    eachSecond = () -> windows.put(DEPARTING, 2_000.0 - second);
+    runUntil(100);
+    assertEquals(Cause.MAINTENANCE, pace().deadline().cause());
+    assertEquals(List.of(), pace().floors());
+    assertEquals(PaceLimit.CPU, pace().limit());
+    assertEquals(0, pacers.get(PRIMARY).requiredRate(new PaceLimits(0, 1e9, Duration.ZERO)));
   }
 
   @Test
@@ -143,25 +156,23 @@ class MovePacerTest {
   }
 
   @Test
-  void anOverloadedNodeIsRelievedWithAPartOfTheCpu() {
+  void onlyCopiesForWhichRequestsWaitAreFasterThanTheMinimum() {
     departing(load(0.9));
     runUntil(10);
     assertEquals(Cause.PEAK, pace().deadline().cause());
-    assertEquals(25e6, rate, 2e6);
+    assertEquals(MovePace.RATE_MIN, rate);
+    urgent = true;
+    runUntil(15);
+    assertEquals(128e6, rate, 2e6);
   }
 
   @Test
-  void aSaturatedNodeIsRelievedWithHalfOfTheCpu() {
-    departing(load(0.9).withLoops(List.of(new LoopLoad(1, 1, new LatestLoad(1, 1, true)))));
-    runUntil(10);
-    assertEquals(40e6, rate, 2e6);
-  }
-
-  @Test
-  void aNeededNodeIsFilledWithinTheScalingLead() {
+  void aNeededNodeIsDueWithinTheScalingLead() {
     kind = MoveKind.SPREAD;
     lead = DUE;
-    assertMeets(Cause.PEAK);
+    runUntil(DUE / 2);
+    assertEquals(Cause.PEAK, pace().deadline().cause());
+    assertTrue(pace().isLate());
   }
 
   @Test
@@ -178,11 +189,11 @@ class MovePacerTest {
   }
 
   @Test
-  void aMissedPeakTakesAQuarterOfTheCpuUnlessDataIsAtRisk() {
+  void aMissedPeakYieldsToClientsUnlessDataIsAtRisk() {
     departing(load(0.74, new LoadAhead(300, 0.6f, 0, 0.6f, 0)));
     runUntil(15);
     assertTrue(pace().isLate());
-    assertEquals(20e6, rate, 1e6);
+    assertEquals(MovePace.RATE_MIN, rate);
     windows.put(DEPARTING, 60.0);
     runUntil(20);
     assertTrue(rate > 100e6, rate + " bytes/s");
@@ -211,6 +222,8 @@ class MovePacerTest {
     runUntil(DUE / 2);
     assertEquals(cause, pace().deadline().cause());
     assertFalse(pace().isLate());
+    assertEquals(PaceLimit.DEADLINE, pace().limit());
+    assertTrue(pacers.get(PRIMARY).requiredRate(new PaceLimits(0, 1e9, Duration.ZERO)) > 20e6);
     runUntil(1000);
     assertTrue(second > 0.7 * DUE && second <= DUE, "ended after " + second + " s");
   }
