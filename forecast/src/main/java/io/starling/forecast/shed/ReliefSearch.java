@@ -37,6 +37,9 @@ final class ReliefSearch<N extends Comparable<N>> {
   /** Targets that gain this share of the best one's gain are as good. */
   private static final double AS_GOOD = 0.9;
 
+  /** A move takes as long as copying this much, whatever its size. */
+  private static final double MOVE_BYTES = 1e6;
+
   private final Policy policy;
   private final ToLongFunction<N> hash;
   private final ToDoubleFunction<N> bearable;
@@ -95,7 +98,7 @@ final class ReliefSearch<N extends Comparable<N>> {
         && policy.transferSeconds(bytes) <= MoveSearch.BATCH_SECONDS;
   }
 
-  /** The busiest first, so that few moves suffice. */
+  /** The most load for each byte first, so that few and short moves suffice. */
   private List<Shift<N>> candidates(boolean roleOnly) {
     N self = cluster.node(cluster.self()).id();
     List<Shift<N>> all =
@@ -117,7 +120,14 @@ final class ReliefSearch<N extends Comparable<N>> {
         roleOnly || useful.isEmpty()
             ? 0
             : Math.clamp(useful.getFirst().shareOfOwn() / 3, COPY_LEAST, COPY_MIN);
-    return useful.stream().filter(each -> each.shareOfOwn() >= least).toList();
+    return useful.stream()
+        .filter(each -> each.shareOfOwn() >= least)
+        .sorted(Comparator.<Shift<N>>comparingDouble(ReliefSearch::reliefPerByte).reversed())
+        .toList();
+  }
+
+  private static double reliefPerByte(Shift<?> shift) {
+    return shift.shareOfOwn() / (shift.bytes() + MOVE_BYTES);
   }
 
   private void tryToMove(Shift<N> shift) {

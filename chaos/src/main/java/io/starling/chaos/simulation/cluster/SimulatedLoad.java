@@ -123,6 +123,7 @@ final class SimulatedLoad {
                 Collections.emptySortedMap(),
                 0,
                 backlogged,
+                /* queued= */ false,
                 LoopMeasure.Change.NONE)),
         latencyCounts.clone(),
         /* commands= */ 0);

@@ -95,10 +95,7 @@ class GrowthTest {
   private Duration join(int queueAt) {
     SplittableRandom random = new SplittableRandom(1);
     Stage stage =
-        new Stage(
-            random.split(),
-            unused -> defaultNodes(/* zones= */ 1).ofSize(3, 4, new SegmentLayout(SEGMENTS)),
-            Sabotage.NONE);
+        new Stage(random.split(), unused -> defaultNodes(/* zones= */ 0, 4), Sabotage.NONE);
     List<Machine> machines = stage.cluster().machines();
     stage.cluster().start(FeatureLevel.LATEST);
     stage.settle();
@@ -141,17 +138,17 @@ class GrowthTest {
   }
 
   private static RunCharacter defaultNodes() {
-    return defaultNodes(/* zones= */ 3);
+    return defaultNodes(/* zones= */ 3, MACHINES);
   }
 
-  private static RunCharacter defaultNodes(int zones) {
+  private static RunCharacter defaultNodes(int zones, int machines) {
     return new RunCharacter(
         /* replicas= */ 3,
         zones,
-        MACHINES,
+        machines,
         /* startsWith= */ 3,
         /* restless= */ false,
-        LoadCharacter.idle(MACHINES, SEGMENTS),
+        LoadCharacter.idle(machines, SEGMENTS),
         new SegmentLayout(SEGMENTS),
         /* syncsEachWrite= */ false,
         ReplicaSettings.DEFAULT,

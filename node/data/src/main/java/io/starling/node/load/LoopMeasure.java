@@ -23,6 +23,7 @@ import java.util.SortedMap;
  *     among their segments, wherever those are
  * @param pacedNanos time so far in which requests waited for its work budget
  * @param backlogged whether it has lately had work nearly all the time
+ * @param queued whether requests have lately queued for it nearly all the time
  * @param change why it was taken early, other than for a backlog
  */
 public record LoopMeasure(
@@ -38,6 +39,7 @@ public record LoopMeasure(
     SortedMap<Integer, Long> coordinatedNanos,
     long pacedNanos,
     boolean backlogged,
+    boolean queued,
     Change change) {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -57,7 +59,9 @@ public record LoopMeasure(
 
   /** Whether the balancer should have this measure at once, given the one that it has. */
   public boolean isUrgentAfter(LoopMeasure known) {
-    return (backlogged && !known.backlogged) || (change != Change.NONE && atNanos != known.atNanos);
+    return (backlogged && !known.backlogged)
+        || (queued && !known.queued && !known.backlogged)
+        || (change != Change.NONE && atNanos != known.atNanos);
   }
 
   /** Of a loop that has coordinated no transaction and paced no request. */
@@ -84,6 +88,7 @@ public record LoopMeasure(
         Collections.emptySortedMap(),
         0,
         /* backlogged= */ false,
+        /* queued= */ false,
         Change.NONE);
   }
 }

@@ -9,6 +9,12 @@ final class LoopSeries {
   /** A backlogged loop that got less of its capacity was stalled or starved, not overloaded. */
   private static final double SATURATED_BUSY_MIN = 0.35;
 
+  /**
+   * Within a CPU quota, a loop that often waits for other members is never backlogged, although the
+   * quota is used up. With less than this, a queue is that of a slow network or peer.
+   */
+  private static final double QUEUED_BUSY_MIN = 0.65;
+
   private LoopMeasure before;
   private LoopMeasure last;
   private double age;
@@ -83,10 +89,10 @@ final class LoopSeries {
     }
     double busy = Math.clamp(cores / capacityCores, 0, 1);
     double used = latestCores + pacedCores;
-    boolean saturated =
-        last.backlogged()
-            && used >= SATURATED_BUSY_MIN * capacityCores
-            && 2 * latestSegmentCores >= used;
+    boolean atLimit =
+        (last.backlogged() && used >= SATURATED_BUSY_MIN * capacityCores)
+            || (last.queued() && used >= QUEUED_BUSY_MIN * capacityCores);
+    boolean saturated = atLimit && 2 * latestSegmentCores >= used;
     // Whatever keeps such a loop from its requests, it has no room for more.
     boolean full = last.change() == LoopMeasure.Change.RISE || (last.backlogged() && !saturated);
     double latestBusy = full ? 1 : Math.min(1, used / capacityCores);

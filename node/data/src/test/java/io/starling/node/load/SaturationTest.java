@@ -29,6 +29,7 @@ final class SaturationTest {
   private double pausedShare;
   private double pacedShare;
   private boolean backlogged;
+  private boolean queued;
   private Change lastChange = Change.NONE;
 
   private NodeLoad run(double cores, int loops, double loopCores, double otherCores) {
@@ -81,6 +82,7 @@ final class SaturationTest {
         coordinated,
         (long) (nanos * pacedShare),
         backlogged,
+        queued,
         second == 60 ? lastChange : Change.NONE);
   }
 

@@ -16,9 +16,6 @@ import java.nio.file.Path;
 final class PaceSensors {
   private static final Path ROOT = Path.of("/");
 
-  /** Of the cores: left idle for bursts of requests. */
-  private static final double HEADROOM = 0.15;
-
   /** Unless writes wait for syncs, clients feel them only during handovers. */
   private static final double BACKGROUND_SYNC_WEIGHT = 0.05;
 
@@ -56,7 +53,7 @@ final class PaceSensors {
             clients.arePresent(),
             clients.waitAt(node.disk().nodeId()),
             cores,
-            idleCores(now, seconds) > HEADROOM * cores,
+            Math.max(0, idleCores(now, seconds)),
             delays(now));
     previous = now;
     return sample;

@@ -29,6 +29,8 @@ final class LoopMeter {
   private final LateTicks lateTicks;
   private final ChainSampler chains;
   private final BacklogDetector backlog = new BacklogDetector();
+  private final QueueDetector queue;
+  private final BacklogDetector queueing = new BacklogDetector();
   private final DropDetector drop = new DropDetector();
   private final RunQueueTime runQueue = new RunQueueTime();
   private final long tickNanos;
@@ -38,6 +40,7 @@ final class LoopMeter {
   private final AtomicLong lateSinceTaken = new AtomicLong();
   private long lateNanos;
   private long pacedNanos;
+  private long queuedNanos;
   private Change change = Change.NONE;
   private volatile LoopMeasure measure;
 
@@ -57,6 +60,7 @@ final class LoopMeter {
     this.evaluations = evaluations;
     this.chains = chains;
     this.lateTicks = new LateTicks(loop);
+    this.queue = new QueueDetector();
     this.tickNanos = tickNanos;
     this.second = new Period(1_000, nowNanos);
     this.tickedAtNanos = nowNanos;
@@ -82,11 +86,17 @@ final class LoopMeter {
     pacedNanos += pacing ? Math.max(0, nowNanos - tickedAtNanos) : 0;
 
     long late = nowNanos - tickedAtNanos - tickNanos;
+    queue.tick(nowNanos - tickedAtNanos, late, pacing);
+    queuedNanos += queue.clientsWait() ? Math.max(0, nowNanos - tickedAtNanos) : 0;
     lateTicks.ticked(late, processorNanos());
     lateNanos = Math.max(lateNanos, late);
     lateSinceTaken.accumulateAndGet(late, Math::max);
     tickedAtNanos = nowNanos;
     return late;
+  }
+
+  QueueDetector queue() {
+    return queue;
   }
 
   /** The next tick is not late before so much time has passed. */
@@ -98,14 +108,15 @@ final class LoopMeter {
   boolean findsChange(Shard shard, long nowNanos) {
     ageSamples(shard, nowNanos);
     backlog.sample(nowNanos, processorNanos() + runQueue.read(), pacedNanos);
+    queueing.sample(nowNanos, queuedNanos, 0);
     long requests = 0;
     for (Replica replica : shard.replicas()) {
       requests += replica.demand().requests();
     }
     boolean dropped = drop.sample(nowNanos, requests);
-    if (backlog.isBacklogged()) {
+    if (backlog.isBacklogged() || queueing.isBacklogged()) {
       // If it serves less, it has been stalled.
-      return !measure.backlogged();
+      return !measure.backlogged() && (backlog.isBacklogged() || !measure.queued());
     }
     change = backlog.hasRisen() ? Change.RISE : (dropped ? Change.DROP : Change.NONE);
     return change != Change.NONE;
@@ -162,6 +173,7 @@ final class LoopMeter {
             evaluations.coordinatedNanos(),
             pacedNanos,
             backlog.isBacklogged(),
+            queueing.isBacklogged(),
             change);
     change = Change.NONE;
     lateNanos = 0;

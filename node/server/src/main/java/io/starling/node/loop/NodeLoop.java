@@ -54,8 +54,6 @@ public final class NodeLoop {
   private static final int SNAPSHOT_MILLIS = 200;
   private static final int MEASURE_MILLIS = 1000;
 
-  final QueueDetector queue;
-
   private final EventLoop eventLoop;
   private final LoopContext context;
   private final LoopPlace place;
@@ -94,7 +92,6 @@ public final class NodeLoop {
     this.ticker = new LoopTimer(eventLoop, this::tickOrFail);
     this.snapshotPeriod = new Period(SNAPSHOT_MILLIS, now().monotonicNanos());
     this.measurePeriod = new Period(MEASURE_MILLIS, now().monotonicNanos());
-    this.queue = new QueueDetector(now().monotonicNanos());
     LoopBuffers buffers = context.disk().attach(place, eventLoop, context.clock().monotonicNanos());
     this.buffer = buffers.stores();
     this.journal = buffers.journal();
@@ -268,6 +265,10 @@ public final class NodeLoop {
     bugs.run(task);
   }
 
+  QueueDetector queue() {
+    return meter.queue();
+  }
+
   LoopRequests requests() {
     return requests;
   }
@@ -365,9 +366,8 @@ public final class NodeLoop {
   /** Returns the nanoseconds until the next tick. */
   private long letTimePass() {
     Now now = now();
-    boolean pacing = admission.isPacing() || transactions.isPacing();
-    long late = meter.ticked(now.monotonicNanos(), pacing);
-    if (queue.tick(now.monotonicNanos(), late, pacing)) {
+    long late = meter.ticked(now.monotonicNanos(), admission.isPacing() || transactions.isPacing());
+    if (queue().clientsWait()) {
       shard.waitingClients().noteHere(now.monotonicNanos());
     }
     dispatcher.timeouts().tickedLate(late, now.monotonicNanos());

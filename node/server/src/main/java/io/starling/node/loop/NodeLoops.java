@@ -197,7 +197,7 @@ public final class NodeLoops {
   public void watchQueue(BooleanSupplier hasQueue) {
     NodeLoop loop = current();
     if (loop != null) {
-      loop.queue.watch(hasQueue);
+      loop.queue().watch(hasQueue);
     }
   }
 

@@ -18,12 +18,8 @@ final class QueueDetector {
   private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
   private BooleanSupplier connectionsHeld = () -> false;
-  private long tickedAtNanos;
   private long standingNanos;
-
-  QueueDetector(long nowNanos) {
-    this.tickedAtNanos = nowNanos;
-  }
+  private boolean clientsWait;
 
   /** Takes the test whether the loop holds back requests of its connections. */
   void watch(BooleanSupplier held) {
@@ -31,17 +27,20 @@ final class QueueDetector {
   }
 
   /**
-   * Returns whether clients wait.
-   *
+   * @param elapsedNanos since the previous tick
    * @param pacing whether requests wait because the loop has used up its work budget
    */
-  boolean tick(long nowNanos, long lateNanos, boolean pacing) {
-    long elapsed = nowNanos - tickedAtNanos;
-    tickedAtNanos = nowNanos;
+  void tick(long elapsedNanos, long lateNanos, boolean pacing) {
+    long elapsed = Math.max(0, elapsedNanos);
     boolean held = pacing || connectionsHeld.getAsBoolean();
     // What arrived during a pause says nothing about the time before its end.
     long change = held ? Math.min(elapsed, STANDING_NANOS / 2) : -RELIEF_FACTOR * elapsed;
     standingNanos = Math.clamp(standingNanos + change, 0, STANDING_NANOS);
-    return standingNanos == STANDING_NANOS || lateNanos >= STALL_NANOS;
+    clientsWait = standingNanos == STANDING_NANOS || lateNanos >= STALL_NANOS;
+  }
+
+  /** As of the last tick. */
+  boolean clientsWait() {
+    return clientsWait;
   }
 }

@@ -8,17 +8,14 @@ import org.junit.jupiter.api.Test;
 class QueueDetectorTest {
   private static final long MILLI = 1_000_000;
 
-  private final QueueDetector detector = new QueueDetector(0);
-  private long now;
+  private final QueueDetector detector = new QueueDetector();
 
   private boolean after(int ticks, int millisEach, boolean held) {
     detector.watch(() -> held);
-    boolean waits = false;
     for (int tick = 0; tick < ticks; tick++) {
-      now += millisEach * MILLI;
-      waits = detector.tick(now, (millisEach - 10) * MILLI, false);
+      detector.tick(millisEach * MILLI, (millisEach - 10) * MILLI, false);
     }
-    return waits;
+    return detector.clientsWait();
   }
 
   @Test

@@ -103,7 +103,7 @@ final class SaturationRelief {
       return Optional.empty();
     }
     boolean copies =
-        tracker.isSteady()
+        (tracker.isSteady() || (saturated.needsCopies && !tracker.hasJustBegun()))
             && !reliefs.movesCopies()
             && !reliefs.movedLoadWithin(COPY_WAIT, cluster);
     Decision<NodeId> decision = saturated.view().decide(copies);
@@ -143,6 +143,9 @@ final class SaturationRelief {
      */
     private final boolean concentrated;
 
+    /** Most of the work stays when roles pass, so there is no point in waiting for their effect. */
+    private final boolean needsCopies;
+
     /** The work that moves in progress bring, by node and loop. It is negative at this node. */
     private final TreeMap<NodeId, TreeMap<Integer, Double>> moving = new TreeMap<>();
 
@@ -158,7 +161,8 @@ final class SaturationRelief {
           view.smoothed().segments().stream()
               .filter(each -> loops.loopOf(state.self, each.segment()) == number)
               .toList();
-      this.concentrated = isConcentrated() && roleWork() >= own.work() / 2;
+      this.needsCopies = roleWork() < own.work() / 2;
+      this.concentrated = isConcentrated() && !needsCopies;
     }
 
     ReliefView view() {

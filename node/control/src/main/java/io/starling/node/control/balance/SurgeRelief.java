@@ -4,11 +4,14 @@ import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.NodeView;
 import io.starling.forecast.shed.Outlook;
 import io.starling.forecast.shed.OverloadRisk;
+import io.starling.forecast.shed.OverloadRule;
 import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.SegmentView;
 import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.LoopLoad;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.gossip.status.PaceReport;
 import io.starling.node.control.outlook.ReportedOutlook;
 import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
@@ -57,6 +60,11 @@ final class SurgeRelief {
 
   /** A small copy, its handover and the compiling that they cause take up to this long. */
   private static final Duration COPY_TIME = Duration.ofSeconds(20);
+
+  /**
+   * Copies get this many times their measured duration, since a target takes its sources in turn.
+   */
+  private static final double LEAD_MARGIN = 2;
 
   private final BalancerState state;
   private final Reliefs reliefs;
@@ -155,7 +163,7 @@ final class SurgeRelief {
         boolean copies =
             risk.utilisation() > risk.threshold()
                 && !isBeginning()
-                && moment <= momentOfCopies(cluster)
+                && beginsBy(cluster, moment, momentOfCopies(cluster, moment))
                 && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)
                 && !isAnyReliefRecent(cluster);
         Decision<NodeId> even = view(allowed, moment, risk).decide(copies);
@@ -188,17 +196,31 @@ final class SurgeRelief {
   }
 
   /**
-   * Copies wait until the time of a batch requires them to start, since the forecast may change.
+   * The horizon within which a surge must be for its copies to start. They wait until the time for
+   * their bytes requires it, since the forecast may change.
    */
-  private int momentOfCopies(ProjectedCluster cluster) {
-    long largest =
-        cluster.input().own().segments().stream().mapToLong(SegmentLoad::bytes).max().orElse(0);
-    return Math.max(
-        1,
-        state
-            .rule
-            .overload()
-            .momentOf(cluster.queuedBytes() + (double) largest * state.policy.batchMax()));
+  private int momentOfCopies(ProjectedCluster cluster, int moment) {
+    double bytes = 0;
+    for (SegmentLoad segment : cluster.input().own().segments()) {
+      bytes += segment.primary() && rises(segment.segment(), moment) ? (double) segment.bytes() : 0;
+    }
+    OverloadRule<NodeId> rule = state.rule.overload();
+    double measured =
+        PaceReport.fillRate(cluster.input().statuses().stream().map(NodeStatus::report).toList());
+    double slower = Math.max(1, 1 / measured / rule.transferSeconds(1));
+    return Math.max(1, rule.momentOf(LEAD_MARGIN * slower * bytes));
+  }
+
+  /** A learned forecast is the mean up to its horizon, and at first shows only part of a surge. */
+  private boolean beginsBy(ProjectedCluster cluster, int moment, int horizon) {
+    Outlook own = cluster.ofNode(state.self);
+    return moment <= horizon
+        || own.mean(horizon, 0) - own.mean(0, 0) >= RISE_MIN * cluster.ownCapacity().cpu();
+  }
+
+  private boolean rises(int segment, int moment) {
+    Outlook load = state.outlook.of(segment, /* asBackup= */ false);
+    return load.mean(moment, 0) > (1 + RISE_MIN) * load.mean(0, 0);
   }
 
   /**
@@ -249,8 +271,7 @@ final class SurgeRelief {
     for (SegmentView<NodeId> segment : view.smoothed().segments()) {
       Outlook load = state.outlook.of(segment.segment(), /* asBackup= */ false);
       // A backup's part of a surge is for the primary to move.
-      if (segment.primary().equals(state.self)
-          && load.mean(moment, 0) > (1 + RISE_MIN) * load.mean(0, 0)) {
+      if (segment.primary().equals(state.self) && rises(segment.segment(), moment)) {
         view.add(
             segment,
             load.mean(moment, 0),

@@ -17,6 +17,12 @@ final class MovePace {
   /** About a fiftieth of a core at each end. */
   static final double RATE_MIN = 5e6;
 
+  /** For each idle core, the rate with which copying begins. */
+  private static final double FIRST_RATE = 40e6;
+
+  /** Of the cores: left idle for bursts of requests. */
+  private static final double HEADROOM = 0.15;
+
   /** The growth in a second until the rate is first cut, and afterwards. */
   private static final double FIRST_GROWTH = 5;
 
@@ -24,6 +30,9 @@ final class MovePace {
 
   /** Delays are unusual if they are this much longer than without copying, and twice as long. */
   private static final double TOLERANCE_MILLIS = 20;
+
+  /** Fewer in a row are noise. */
+  private static final int DELAYED_SAMPLES = 3;
 
   private static final double USUAL_SECONDS = 10;
 
@@ -42,7 +51,9 @@ final class MovePace {
 
   private final Duration lease;
   private double sinceCopySeconds = COPYING_SECONDS;
+  private double idleCores;
   private double usualMillis;
+  private int delayedSamples;
   private double usedShare;
   private double growth = FIRST_GROWTH;
   private Bound tolerated = new Bound(RATE_MIN, PaceLimit.CPU);
@@ -90,16 +101,17 @@ final class MovePace {
   }
 
   private void adapt(PaceSample sample, double used) {
-    boolean delayed = sample.delays().total() > delayMaxMillis();
+    delayedSamples = sample.delays().total() > delayMaxMillis() ? delayedSamples + 1 : 0;
+    boolean delayed = delayedSamples >= DELAYED_SAMPLES;
     if (sample.clientsWait() || delayed) {
       growth = GROWTH;
       tolerated =
           new Bound(
               Math.max(RATE_MIN, tolerated.rate() / 2),
               sample.clientsWait() ? PaceLimit.CPU : PaceLimit.DELAY);
-    } else if (!sample.hasIdleCpu()) {
+    } else if (sample.idleCores() < HEADROOM * sample.cores()) {
       tolerated = new Bound(tolerated.rate(), PaceLimit.CPU);
-    } else if (used >= BINDING * tolerated.rate()) {
+    } else if (delayedSamples == 0 && used >= BINDING * tolerated.rate()) {
       tolerated =
           new Bound(
               tolerated.rate() * Math.pow(growth, Math.min(1, sample.seconds())),
@@ -113,7 +125,8 @@ final class MovePace {
 
   private void rest(PaceSample sample) {
     growth = FIRST_GROWTH;
-    tolerated = new Bound(RATE_MIN, PaceLimit.CPU);
+    idleCores += sample.weight(USED_SECONDS) * (sample.idleCores() - idleCores);
+    tolerated = new Bound(Math.max(RATE_MIN, FIRST_RATE * idleCores), PaceLimit.CPU);
     learnUsual(sample);
   }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param hasClients whether anybody would notice a delay
  * @param clientsWait whether requests queue at this node
  * @param cores what the process may use
- * @param hasIdleCpu whether both that quota and the machine have time to spare
+ * @param idleCores the part of that which neither it nor another process used
  */
 public record PaceSample(
     double seconds,
@@ -17,7 +17,7 @@ public record PaceSample(
     boolean hasClients,
     boolean clientsWait,
     double cores,
-    boolean hasIdleCpu,
+    double idleCores,
     Delays delays) {
 
   /**

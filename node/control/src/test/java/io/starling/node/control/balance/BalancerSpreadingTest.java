@@ -1,6 +1,5 @@
 package io.starling.node.control.balance;
 
-
 import static io.starling.node.control.balance.World.id;
 import static io.starling.node.control.balance.World.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;

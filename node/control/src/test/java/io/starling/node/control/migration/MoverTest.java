@@ -138,7 +138,8 @@ class MoverTest {
     adopt(2, 1, 1, 2, 4);
     mover.goOn(now);
 
-    assertEquals(List.of(SETTINGS.fillsOut()), List.copyOf(aims.keySet()));
+    assertEquals(List.of(), List.copyOf(aims.keySet()));
+    assertEquals("4: offer " + (100 + SETTINGS.fillsOut()), said.getLast());
     assertEquals(SETTINGS.fillsOut(), mover.movesOut());
   }
 
@@ -493,6 +494,7 @@ class MoverTest {
   @Test
   void aTargetThatGetsTheRoleKnowsWhyFromTheOffer() {
     adopt(1, 2, 2, 3, 4);
+    tick();
     receive(2, new Offer(7, SEGMENT, 1, MoveKind.SPREAD, 10));
     adopt(2, 1, 1, 3, 4);
     assertEquals(MoveKind.SPREAD, mover.probations().getFirst().kind());

@@ -39,7 +39,13 @@ class MovePaceTest {
       allowed =
           pace.next(
               new PaceSample(
-                  STEP, rate * STEP, clients, busy >= 1, cores, busy < 0.85, delays.apply(rate)),
+                  STEP,
+                  rate * STEP,
+                  clients,
+                  busy >= 1,
+                  cores,
+                  Math.max(0, 1 - busy) * cores,
+                  delays.apply(rate)),
               deadlineFloor,
               limits);
       bytes += rate * STEP;

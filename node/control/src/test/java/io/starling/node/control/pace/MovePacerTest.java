@@ -243,7 +243,7 @@ class MovePacerTest {
     eachSecond.run();
     copied += rate;
     PaceSample sample =
-        new PaceSample(1, rate, true, true, 2, false, new PaceSample.Delays(1, 0, 0, 0));
+        new PaceSample(1, rate, true, true, 2, 0, new PaceSample.Delays(1, 0, 0, 0));
     rate = Double.POSITIVE_INFINITY;
     pacers.forEach(
         (node, pacer) -> {
