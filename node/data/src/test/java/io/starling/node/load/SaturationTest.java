@@ -174,6 +174,14 @@ final class SaturationTest {
     assertEquals(expected, run(0.35, 1, cores, 0).loops().getFirst().latest().saturated(), name);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"the quota is used up, 0.28, true", "the other members are far away, 0.15, false"})
+  void aQueueSaturatesALoopThatIsNearItsLimit(String name, double cores, boolean expected) {
+    queued = true;
+    read(0, 100_000, 0);
+    assertEquals(expected, run(0.35, 1, cores, 0).loops().getFirst().latest().saturated(), name);
+  }
+
   @Test
   void aFewScriptsOutweighManyReads() {
     read(0, 100, 7_000_000);

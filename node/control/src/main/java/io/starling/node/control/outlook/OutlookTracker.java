@@ -7,6 +7,7 @@ import io.starling.forecast.shed.Outlook;
 import io.starling.gossip.status.LoadOutlook;
 import io.starling.gossip.status.Resources;
 import io.starling.node.control.learned.LearnedValues;
+import io.starling.node.load.Demand;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.load.SegmentUse;
 import io.starling.node.load.WorkCost;
@@ -70,6 +71,7 @@ public final class OutlookTracker {
     double age = -WARM_UP_SECONDS;
 
     double measuredSeconds;
+    double writes;
 
     Segment(int number, boolean primary) {
       this.number = number;
@@ -80,6 +82,20 @@ public final class OutlookTracker {
     Prediction prediction(int horizon) {
       List<Prediction> all = forecast.predictions();
       return horizon < all.size() ? all.get(horizon) : Prediction.UNCHANGED;
+    }
+
+    /** The {@link #mean}, with what a backup saves on a rise of writes. */
+    double expected(int horizon, int rate, boolean asBackup) {
+      double mean = mean(horizon, rate, asBackup);
+      double level = level(rate, asBackup);
+      if (rate != CPU || mean <= level || (primary && !asBackup)) {
+        return mean;
+      }
+      Prediction prediction = prediction(horizon);
+      double writesThen =
+          prediction.persistence() * writes
+              + prediction.offset() * forecast.perCommand().demand().writes();
+      return level + (mean - level) * WriteGroups.costShare(writes, writesThen);
     }
 
     double level(int rate, boolean asBackup) {
@@ -139,11 +155,13 @@ public final class OutlookTracker {
       for (int rate = 0; rate < RATES; rate++) {
         segment.rates[rate].average(amount(asBackup, rate), weight, varianceWeight);
       }
-      double work = WorkCost.work(loads.get(i).recent().demand(), segment.primary).here();
+      Demand demand = loads.get(i).recent().demand();
+      segment.writes += weight * (demand.writes() + demand.appends() - segment.writes);
+      double work = WorkCost.work(demand, segment.primary).here();
       segment.cpu.average(segment.rates[CPU], segment.forecast.marginalShare(), work, weight);
       segment.cpu.hold(
-          segment.mean(0, CPU, /* asBackup= */ false),
-          segment.mean(0, CPU, /* asBackup= */ true),
+          segment.expected(0, CPU, /* asBackup= */ false),
+          segment.expected(0, CPU, /* asBackup= */ true),
           seconds);
     }
     untilCheckpoint -= seconds;
@@ -374,7 +392,7 @@ public final class OutlookTracker {
         for (int i = 0, at = RATES + rate; at < means.length; i++, at += RATES) {
           double error = price * segment.prediction(i).deviation();
           double floor = rate == CPU && i == 0 ? segment.cpu.floor(asBackup) : 0;
-          means[at] += Math.max(floor, segment.mean(i, rate, asBackup));
+          means[at] += Math.max(floor, segment.expected(i, rate, asBackup));
           variances[at] += variance + errorScales[rate] * error * error;
         }
       }

@@ -224,4 +224,17 @@ class SaturationReliefTest extends BalancerFixture {
     decide(world, 40);
     assertEquals(Set.of(), leaving());
   }
+
+  @Test
+  void copiesStartInTheSecondMeasureIfRolesCannotHelp() {
+    world.nodes.add(id(4));
+    world.loopCounts.put(id(4), 4);
+    decide(world, 5);
+    world.backupShare = 0.75;
+    saturate(1);
+    decide(world);
+    assertEquals(0, sentTo(4));
+    decide(world);
+    assertEquals(4, sentTo(4));
+  }
 }

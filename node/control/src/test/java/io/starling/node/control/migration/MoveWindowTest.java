@@ -12,6 +12,7 @@ import io.starling.node.control.migration.MigrationMessage.Offer;
 import io.starling.node.control.migration.MigrationMessage.ShedWanted;
 import io.starling.node.control.migration.MigrationMessage.TakeBack;
 import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.protocol.TargetConfiguration.Haste;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -235,5 +236,25 @@ class MoveWindowTest {
 
     @Override
     public void happened(MoveEvent event) {}
+  }
+
+  @Test
+  void onlyAMoveThatMayBeRolledBackShiftsItsReadsFirst() {
+    wants.clear();
+    want(0, MoveKind.BALANCE, BYTES);
+    want(1, MoveKind.DRAIN, BYTES);
+    run(250, false);
+    assertEquals(Haste.CAUTIOUS, aims.get(0).haste());
+    assertEquals(Haste.DIRECT, aims.get(1).haste());
+  }
+
+  @Test
+  void aTargetThatGetsTheRoleOfAFillKeepsNoFormerMember() {
+    var unused = mover.adopted(new Configuration(SEGMENTS, 1, id(2), ids(2, 3, 4)), now);
+    run(250, false);
+    mover.receive(id(2), new Offer(7, SEGMENTS, 1, MoveKind.SPREAD, 10), now);
+    unused = mover.adopted(new Configuration(SEGMENTS, 2, id(1), ids(1, 3, 4)), now);
+    run(250, false);
+    assertEquals(List.of(), aims.get(SEGMENTS).learners());
   }
 }

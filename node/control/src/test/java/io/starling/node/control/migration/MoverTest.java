@@ -18,7 +18,6 @@ import io.starling.node.replication.protocol.MoveProgress.Newcomer;
 import io.starling.node.replication.protocol.MoveProgress.Stage;
 import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
 import io.starling.node.replication.protocol.TargetConfiguration;
-import io.starling.node.replication.protocol.TargetConfiguration.Haste;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -478,25 +477,5 @@ class MoverTest {
     public void happened(MoveEvent event) {
       events.add(event);
     }
-  }
-
-  @Test
-  void onlyAMoveThatMayBeRolledBackShiftsItsReadsFirst() {
-    adopt(1, 1, 1, 2, 3);
-    want(MoveKind.BALANCE, 4, 2, 3, 4);
-    receive(4, new Granted(100));
-    assertEquals(Haste.CAUTIOUS, aims.get(SEGMENT).haste());
-    want(MoveKind.DRAIN, 5, 2, 3, 5);
-    receive(5, new Granted(101));
-    assertEquals(Haste.DIRECT, aims.get(SEGMENT).haste());
-  }
-
-  @Test
-  void aTargetThatGetsTheRoleKnowsWhyFromTheOffer() {
-    adopt(1, 2, 2, 3, 4);
-    tick();
-    receive(2, new Offer(7, SEGMENT, 1, MoveKind.SPREAD, 10));
-    adopt(2, 1, 1, 3, 4);
-    assertEquals(MoveKind.SPREAD, mover.probations().getFirst().kind());
   }
 }
