@@ -118,7 +118,11 @@ class GrowthTest {
       }
       copying = copies > 0 ? copying.plus(step) : copying;
     }
-    throw new AssertionError("the node was not filled");
+    throw new AssertionError(
+        "the node was not filled: "
+            + IntStream.range(0, SEGMENTS)
+                .filter(each -> stage.latest(each).hasMember(newcomer.id()))
+                .count());
   }
 
   private void read(Machine machine, int segment) {

@@ -7,8 +7,8 @@ import java.time.Duration;
  * The rate at which a node may copy. Each rule overrides those before it:
  *
  * <ol>
- *   <li>With clients, the rate grows while it is used and CPU time is idle. It halves, down to a
- *       minimum, while requests queue here or delays are unusually long.
+ *   <li>With clients, the rate grows while it is used. It falls, down to a minimum, while requests
+ *       queue here, delays are unusually long, or no CPU time is idle.
  *   <li>Keep the floors of the deadlines and of the operator.
  *   <li>Do not endanger leases, and stay within the operator's ceiling.
  * </ol>
@@ -101,26 +101,27 @@ final class MovePace {
   }
 
   private void adapt(PaceSample sample, double used) {
-    delayedSamples = sample.delays().total() > delayMaxMillis() ? delayedSamples + 1 : 0;
-    boolean delayed = delayedSamples >= DELAYED_SAMPLES;
-    if (sample.clientsWait() || delayed) {
-      growth = GROWTH;
-      tolerated =
-          new Bound(
-              Math.max(RATE_MIN, tolerated.rate() / 2),
-              sample.clientsWait() ? PaceLimit.CPU : PaceLimit.DELAY);
+    boolean delayed = sample.delays().total() > delayMaxMillis();
+    delayedSamples = delayed ? delayedSamples + 1 : 0;
+    double seconds = Math.min(1, sample.seconds());
+    if (sample.clientsWait()) {
+      cut(2, PaceLimit.CPU);
+    } else if (delayed && delayedSamples % DELAYED_SAMPLES == 0) {
+      cut(GROWTH, PaceLimit.DELAY);
     } else if (sample.idleCores() < HEADROOM * sample.cores()) {
-      tolerated = new Bound(tolerated.rate(), PaceLimit.CPU);
-    } else if (delayedSamples == 0 && used >= BINDING * tolerated.rate()) {
-      tolerated =
-          new Bound(
-              tolerated.rate() * Math.pow(growth, Math.min(1, sample.seconds())),
-              tolerated.cause());
+      cut(Math.pow(GROWTH, seconds), PaceLimit.CPU);
+    } else if (!delayed && used >= BINDING * tolerated.rate()) {
+      tolerated = new Bound(tolerated.rate() * Math.pow(growth, seconds), tolerated.cause());
     }
     // A delay that stays at the minimum rate has another cause.
-    if (delayed && used <= RATE_MIN) {
+    if (delayed && tolerated.rate() <= RATE_MIN) {
       learnUsual(sample);
     }
+  }
+
+  private void cut(double divisor, PaceLimit cause) {
+    growth = GROWTH;
+    tolerated = new Bound(Math.max(RATE_MIN, tolerated.rate() / divisor), cause);
   }
 
   private void rest(PaceSample sample) {

@@ -65,7 +65,7 @@ class MovePaceTest {
     cores = all;
     requestCores = busy;
     cost = secondsPerByte;
-    assertEquals(0.9, (settled() * cost + busy) / all, 0.06);
+    assertEquals(0.85, (settled() * cost + busy) / all, 0.02);
     assertEquals(PaceLimit.CPU, pace.limit());
   }
 
@@ -90,7 +90,7 @@ class MovePaceTest {
         rate -> rate > 20e6 ? new Delays(lag, sync, heartbeat, heartbeat) : new Delays(1, 0, 0, 0);
     assertEquals(16e6, settled(), 4e6);
     delays = rate -> new Delays(1, 0, 0, 0);
-    assertEquals(63e6, settled(), 4e6);
+    assertEquals(60e6, settled(), 2e6);
   }
 
   @Test
