@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random seeds accept refusals, because of their faults. Growth alone must cause none. */
@@ -80,19 +81,18 @@ class GrowthTest {
 
   /** The other sources hear of the queue by heartbeats, and of the newcomer's in its grants. */
   @ParameterizedTest
-  @ValueSource(ints = {0, 3})
-  void aJoinYieldsToAQueueAtAnyOfItsNodesAndStillEnds(int queueAt) {
-    Duration free = join(-1);
-    Duration yielding = join(queueAt);
+  @CsvSource({"-1, 12, 0, 1000", "0, 24, 9000, 20000", "3, 24, 3500, 20000"})
+  void aJoinYieldsToAQueueAtAnyOfItsNodesAndStillEnds(
+      int queueAt, int copies, int millisMin, int millisMax) {
+    long millis = join(queueAt, copies).toMillis();
 
-    // Each of three sources makes eight copies, with a pause of 1.5 s between two.
-    assertTrue(free.toMillis() < 7_000, "without a queue it took " + free);
-    assertTrue(yielding.toMillis() > 9_000, "with a queue it took " + yielding);
+    // Each of three sources makes eight copies. A member's queue holds each for 1.5 s.
+    assertTrue(millis >= millisMin && millis <= millisMax, "it took " + millis + " ms");
     assertEquals(List.of(), failures);
   }
 
-  /** The time from the first copy until the fourth node has its share. */
-  private Duration join(int queueAt) {
+  /** The time from the first copy until the fourth node has so many. */
+  private Duration join(int queueAt, int wanted) {
     SplittableRandom random = new SplittableRandom(1);
     Stage stage =
         new Stage(random.split(), unused -> defaultNodes(/* zones= */ 0, 4), Sabotage.NONE);
@@ -103,26 +103,22 @@ class GrowthTest {
     Machine newcomer = machines.getLast();
     Duration step = Duration.ofMillis(10);
     Duration copying = Duration.ZERO;
-    for (int steps = 0; steps < 9_000; steps++) {
-      if (steps == 3_000) {
+    for (int steps = 0; steps < 4_000; steps++) {
+      if (steps == 500) {
         newcomer.join();
       }
-      read(machines.get(random.nextInt(3)), random.nextInt(SEGMENTS));
+      machines.subList(0, 3).forEach(machine -> read(machine, random.nextInt(SEGMENTS)));
       stage.pass(step);
       long copies =
           IntStream.range(0, SEGMENTS)
               .filter(each -> stage.latest(each).hasMember(newcomer.id()))
               .count();
-      if (copies >= 3 * SEGMENTS / 4) {
+      if (copies >= wanted) {
         return copying;
       }
       copying = copies > 0 ? copying.plus(step) : copying;
     }
-    throw new AssertionError(
-        "the node was not filled: "
-            + IntStream.range(0, SEGMENTS)
-                .filter(each -> stage.latest(each).hasMember(newcomer.id()))
-                .count());
+    throw new AssertionError("the node was not filled");
   }
 
   private void read(Machine machine, int segment) {

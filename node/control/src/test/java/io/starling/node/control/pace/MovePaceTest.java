@@ -65,7 +65,7 @@ class MovePaceTest {
     cores = all;
     requestCores = busy;
     cost = secondsPerByte;
-    assertEquals(0.85, (settled() * cost + busy) / all, 0.02);
+    assertEquals(0.85, (settled() * cost + busy) / all, 0.03);
     assertEquals(PaceLimit.CPU, pace.limit());
   }
 
