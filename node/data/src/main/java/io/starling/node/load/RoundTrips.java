@@ -12,11 +12,17 @@ import java.util.TreeMap;
 public final class RoundTrips {
   private static final int WEIGHT_OF_PAST = 7;
 
+  /** The shortest round trip follows longer ones over about this many answers. */
+  private static final int SHORTEST_SAMPLES = 256;
+
   private final TreeMap<NodeId, Long> smoothedNanos = new TreeMap<>();
+  private final TreeMap<NodeId, Long> shortestNanos = new TreeMap<>();
 
   /** An answer of a node took so long; less than nothing is nothing. */
   public void took(NodeId peer, long nanos) {
     long sample = Math.max(0, nanos);
+    shortestNanos.merge(
+        peer, sample, (past, now) -> Math.min(now, past + (now - past) / SHORTEST_SAMPLES));
     smoothedNanos.merge(
         peer, sample, (past, now) -> (past * WEIGHT_OF_PAST + now) / (WEIGHT_OF_PAST + 1));
   }
@@ -24,6 +30,12 @@ public final class RoundTrips {
   /** Nothing leads to the node any more. */
   public void forget(NodeId peer) {
     smoothedNanos.remove(peer);
+    shortestNanos.remove(peer);
+  }
+
+  /** The round trip to the farthest peer when nothing queues; 0 without peers. */
+  public long distanceNanos() {
+    return shortestNanos.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
   /** A copy. */

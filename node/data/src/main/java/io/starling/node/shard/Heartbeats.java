@@ -220,6 +220,10 @@ final class Heartbeats {
     return delays;
   }
 
+  long distanceNanos() {
+    return roundTrips.distanceNanos();
+  }
+
   SortedMap<NodeId, Long> roundTripNanos() {
     return roundTrips.nanos();
   }

@@ -320,6 +320,11 @@ public final class Shard {
     return heartbeats.delays();
   }
 
+  /** The round trip to the farthest member when nothing queues. */
+  public long distanceNanos() {
+    return heartbeats.distanceNanos();
+  }
+
   /** Safe to use from any thread. */
   public WaitingClients waitingClients() {
     return heartbeats.waitingClients();

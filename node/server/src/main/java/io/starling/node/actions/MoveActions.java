@@ -98,7 +98,7 @@ public final class MoveActions {
     }
     NodeId to = found.get(0);
     NodeId successor = controller.balancer().automaticSuccessor(known.segment()).orElse(to);
-    if (!successor.equals(to)) {
+    if (!successor.equals(to) && !controller.mover().isQueued(known.segment())) {
       return new Refused(
           "the segment's primary role is moving to " + successor + ": retry in a few seconds");
     }

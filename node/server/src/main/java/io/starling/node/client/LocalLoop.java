@@ -1,6 +1,6 @@
 package io.starling.node.client;
 
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 
 /** What a connection needs of the event loop in which it runs. */
 public interface LocalLoop {
@@ -20,6 +20,6 @@ public interface LocalLoop {
   /** Serves the requests that wait for more to arrive. */
   void takeWaiting();
 
-  /** Hands over the test whether requests of the loop's connections queue. */
-  default void watchQueue(BooleanSupplier hasQueue) {}
+  /** Hands over the test whether requests queue, given their nanoseconds in the network. */
+  default void watchQueue(LongPredicate hasQueue) {}
 }

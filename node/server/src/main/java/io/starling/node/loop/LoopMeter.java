@@ -108,6 +108,7 @@ final class LoopMeter {
   boolean findsChange(Shard shard, long nowNanos) {
     ageSamples(shard, nowNanos);
     backlog.sample(nowNanos, processorNanos() + runQueue.read(), pacedNanos);
+    queue.setDistance(shard.distanceNanos());
     queueing.sample(nowNanos, queuedNanos, 0);
     long requests = 0;
     for (Replica replica : shard.replicas()) {

@@ -28,8 +28,8 @@ import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.JournalBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -194,7 +194,7 @@ public final class NodeLoops {
   }
 
   /** Gives the calling loop the test whether requests of its connections queue. */
-  public void watchQueue(BooleanSupplier hasQueue) {
+  public void watchQueue(LongPredicate hasQueue) {
     NodeLoop loop = current();
     if (loop != null) {
       loop.queue().watch(hasQueue);

@@ -1,7 +1,7 @@
 package io.starling.node.loop;
 
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 
 /**
  * Notices within a tenth of a second that requests queue for a loop. The loop's lag does not show
@@ -17,13 +17,19 @@ final class QueueDetector {
   /** Longer than the pauses of a CPU quota. Whoever had sent a request has waited this long. */
   private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
-  private BooleanSupplier connectionsHeld = () -> false;
+  private LongPredicate connectionsHeld = unused -> false;
+  private long transitNanos;
   private long standingNanos;
   private boolean clientsWait;
 
   /** Takes the test whether the loop holds back requests of its connections. */
-  void watch(BooleanSupplier held) {
+  void watch(LongPredicate held) {
     connectionsHeld = held;
+  }
+
+  /** Takes the round trip to the farthest member. A forwarded write makes two. */
+  void setDistance(long roundTripNanos) {
+    transitNanos = 2 * roundTripNanos;
   }
 
   /**
@@ -32,7 +38,7 @@ final class QueueDetector {
    */
   void tick(long elapsedNanos, long lateNanos, boolean pacing) {
     long elapsed = Math.max(0, elapsedNanos);
-    boolean held = pacing || connectionsHeld.getAsBoolean();
+    boolean held = pacing || connectionsHeld.test(transitNanos);
     // What arrived during a pause says nothing about the time before its end.
     long change = held ? Math.min(elapsed, STANDING_NANOS / 2) : -RELIEF_FACTOR * elapsed;
     standingNanos = Math.clamp(standingNanos + change, 0, STANDING_NANOS);

@@ -43,7 +43,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Wires the Redis ports: the extensions of a connection, and the parameters of CONFIG. */
@@ -180,7 +180,7 @@ final class ClientServer {
     }
 
     @Override
-    public void watchQueue(BooleanSupplier hasQueue) {
+    public void watchQueue(LongPredicate hasQueue) {
       loops.watchQueue(hasQueue);
     }
   }

@@ -11,7 +11,7 @@ class QueueDetectorTest {
   private final QueueDetector detector = new QueueDetector();
 
   private boolean after(int ticks, int millisEach, boolean held) {
-    detector.watch(() -> held);
+    detector.watch(transitNanos -> held);
     for (int tick = 0; tick < ticks; tick++) {
       detector.tick(millisEach * MILLI, (millisEach - 10) * MILLI, false);
     }

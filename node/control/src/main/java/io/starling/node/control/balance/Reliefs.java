@@ -29,6 +29,7 @@ final class Reliefs {
   private final SegmentMemory memory;
   private @Nullable Long lastChangeNanos;
   private boolean lastStepWasSmall;
+  private boolean saturated;
 
   Reliefs(SegmentMemory memory) {
     this.memory = memory;
@@ -36,6 +37,7 @@ final class Reliefs {
 
   /** Forgets the moves that were given up. */
   void observe(ProjectedCluster cluster) {
+    saturated = cluster.report(cluster.input().self()).isSaturated();
     pending.values().removeIf(each -> !cluster.moves().contains(each.decision()));
   }
 
@@ -103,7 +105,8 @@ final class Reliefs {
 
   boolean isUrgent(int segment) {
     Candidate relief = pending.get(segment);
-    return relief != null && isForPresent(relief);
+    // A copy for a surge that has come first is now what requests wait for.
+    return relief != null && (isForPresent(relief) || saturated);
   }
 
   /** Whether a relief has lately moved present load from or to this node. */

@@ -61,7 +61,7 @@ final class Spreading {
 
   Spreading(SpreadSettings settings) {
     this.replicas = settings.replicas();
-    this.warmUp = new WarmUp(settings.warmUp());
+    this.warmUp = new WarmUp(settings.warmUp(), replicas);
     FillPlans shared = settings.sharedPlans();
     this.plans = shared == null ? new FillPlans() : shared;
   }
@@ -318,9 +318,11 @@ final class Spreading {
       Peer peer = peers.get(i);
       if (peer.stays()) {
         Strength strength = loads.strength(i);
+        // A cold process pays several times as much for a request, which must not end its fill.
+        boolean cold = underfilled.isFilling(peer.id()) && warmUp.isWarming(peer.id());
+        double utilisation = cold ? 0 : strength.utilisation();
         shares.put(
-            peer.id(),
-            share(peer.id(), strength.size() / size, strength.utilisation(), strength.hasShed()));
+            peer.id(), share(peer.id(), strength.size() / size, utilisation, strength.hasShed()));
       }
     }
     return underfilled.observe(shares, nowNanos);

@@ -92,6 +92,10 @@ final class UnderfilledNodes {
     return !filling.isEmpty();
   }
 
+  boolean isFilling(NodeId node) {
+    return filling.containsKey(node);
+  }
+
   /** Nothing more is to be brought to a node. */
   void filled(NodeId node, long nowNanos) {
     Filling ended = filling.remove(node);

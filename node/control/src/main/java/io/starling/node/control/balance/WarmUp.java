@@ -39,6 +39,7 @@ final class WarmUp {
   private static final Runner AILED = new Runner(Long.MIN_VALUE, 0, /* cold= */ true);
 
   private final Duration length;
+  private final boolean hasBackups;
   private final PerNode<Runner> runners = new PerNode<>();
   private double fairShare;
   private long nowNanos;
@@ -47,7 +48,8 @@ final class WarmUp {
   /**
    * @param length from the first role that a node may have to its fair share; zero: no waiting
    */
-  WarmUp(Duration length) {
+  WarmUp(Duration length, int replicas) {
+    this.hasBackups = replicas > 1;
     this.length = length;
   }
 
@@ -86,7 +88,7 @@ final class WarmUp {
 
   private boolean mayLead(NodeReport report, long coldNanos) {
     boolean hasCopies =
-        report.holdings().copies() >= Math.min(COPIES_MIN, COPIES_SHARE * fairShare);
+        !hasBackups || report.holdings().copies() >= Math.min(COPIES_MIN, COPIES_SHARE * fairShare);
     return !report.warming() && coldNanos >= (hasCopies ? COLD : COLD_MAX).toNanos();
   }
 

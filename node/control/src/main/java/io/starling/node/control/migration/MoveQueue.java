@@ -31,6 +31,10 @@ final class MoveQueue {
     byKind.clear();
   }
 
+  boolean contains(int segment) {
+    return bySegment.containsKey(segment);
+  }
+
   boolean isEmpty() {
     return bySegment.isEmpty();
   }

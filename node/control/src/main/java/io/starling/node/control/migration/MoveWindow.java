@@ -2,7 +2,9 @@ package io.starling.node.control.migration;
 
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -31,11 +33,14 @@ final class MoveWindow {
 
   private final Clients clients;
   private final TreeMap<NodeId, Long> toldAtNanos = new TreeMap<>();
+
+  /** Each kind has its own pause, so that a long fill starves no drain and no order. */
+  private final Map<MoveKind, Long> pausedUntilNanos = new EnumMap<>(MoveKind.class);
+
   private double bytesPerSecondMin;
   private boolean active;
   private boolean narrowed;
   private long calmSinceNanos;
-  private long pausedUntilNanos;
   private long owedFromNanos;
 
   MoveWindow(Clients clients) {
@@ -59,8 +64,8 @@ final class MoveWindow {
    */
   void observe(List<NodeId> involved, long nowNanos) {
     toldAtNanos.values().removeIf(told -> nowNanos - told >= TOLD_FOR.toNanos());
+    pausedUntilNanos.values().removeIf(until -> nowNanos - until >= 0);
     if (!active) {
-      pausedUntilNanos = nowNanos;
       owedFromNanos = nowNanos;
     }
     boolean waiting = clients.arePresent() && waitAtAny(involved);
@@ -68,13 +73,13 @@ final class MoveWindow {
       calmSinceNanos = nowNanos;
     }
     narrowed = waiting || (narrowed && active && nowNanos - calmSinceNanos < DOUBLING.toNanos());
-    active = !involved.isEmpty() || (active && nowNanos - pausedUntilNanos < 0);
+    active = !involved.isEmpty() || !pausedUntilNanos.isEmpty();
   }
 
   /**
    * Whether a move may start now.
    *
-   * @param running the moves of its kind that are getting on
+   * @param running the moves of its kind that are getting on; for an urgent one, only the urgent
    */
   boolean admits(QueuedMove move, int running, long nowNanos) {
     if (!clients.arePresent() || (bytesPerSecondMin > 0 && nowNanos - owedFromNanos >= 0)) {
@@ -82,16 +87,13 @@ final class MoveWindow {
     }
     long doublings = (nowNanos - calmSinceNanos) / DOUBLING.toNanos();
     return running < 1 << Math.min(DOUBLINGS_MAX, doublings)
-        && (endsTheWait(move) || nowNanos - pausedUntilNanos >= 0 || !waitAtAny(move.involved()));
-  }
-
-  /** Waiting for the queue to go would be futile. */
-  private boolean endsTheWait(QueuedMove move) {
-    return move.request().kind() == MoveKind.UNDO || clients.waitFor(move.segment());
+        && (move.urgent()
+            || !pausedUntilNanos.containsKey(move.request().kind())
+            || !waitAtAny(move.involved()));
   }
 
   void started(QueuedMove move, long nowNanos) {
-    pausedUntilNanos = nowNanos + PAUSE.toNanos();
+    pausedUntilNanos.put(move.request().kind(), nowNanos + PAUSE.toNanos());
     if (bytesPerSecondMin > 0) {
       long owed = Math.clamp(nowNanos - owedFromNanos, 0, OWED_MAX.toNanos());
       double seconds = move.work() / Math.max(1e3, bytesPerSecondMin);

@@ -297,6 +297,11 @@ public final class Mover {
     return outbound.copying();
   }
 
+  /** Whether the move of a segment has yet to start. */
+  public boolean isQueued(int segment) {
+    return outbound.isQueued(segment);
+  }
+
   /** Whether a move is held back because clients wait, or have just done so. */
   public boolean isYielding() {
     return outbound.isYielding();

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -102,7 +103,14 @@ final class OutboundMigrations {
     }
     Long paused = pausedUntilNanos.get(known.segment());
     if (paused == null || nowNanos - paused >= 0) {
-      queue.put(new QueuedMove(known, request, clients.workOf(known.segment())));
+      int segment = known.segment();
+      queue.put(
+          new QueuedMove(
+              known,
+              request,
+              clients.workOf(segment),
+              isUrgent(segment, request),
+              tried(segment).count()));
     }
     return present;
   }
@@ -123,20 +131,39 @@ final class OutboundMigrations {
     window.observe(involved, nowNanos);
     List<Integer> granted = new ArrayList<>();
     for (MoveKind kind : MoveKind.values()) {
-      List<Move> running = ofKind(kind);
-      int free = settings.outMax(kind) - running.size();
-      int moving = (int) running.stream().filter(move -> !isStuck(move, nowNanos)).count();
-      for (int started = 0; started < free; started++) {
-        QueuedMove next = queue.first(kind);
-        if (next == null || !window.admits(next, moving + started, nowNanos)) {
-          break;
-        }
-        if (begin(next, nowNanos).isGranted()) {
-          granted.add(next.segment());
-        }
-      }
+      startQueued(kind, granted::add, nowNanos);
     }
     return granted;
+  }
+
+  private void startQueued(MoveKind kind, IntConsumer granted, long nowNanos) {
+    int running = 0;
+    int moving = 0;
+    int urgent = 0;
+    for (Move move : ofKind(kind)) {
+      running++;
+      if (!isStuck(move, nowNanos)) {
+        moving++;
+        urgent += isUrgent(move.from().segment(), move.wanted()) ? 1 : 0;
+      }
+    }
+    for (; running < settings.outMax(kind); running++, moving++, urgent++) {
+      QueuedMove next = queue.first(kind);
+      if (next == null || !window.admits(next, next.urgent() ? urgent : moving, nowNanos)) {
+        return;
+      }
+      if (begin(next, nowNanos).isGranted()) {
+        granted.accept(next.segment());
+      }
+    }
+  }
+
+  private boolean isUrgent(int segment, MigrationRequest request) {
+    return request.kind() == MoveKind.UNDO || clients.waitFor(segment);
+  }
+
+  boolean isQueued(int segment) {
+    return queue.contains(segment);
   }
 
   private List<Move> ofKind(MoveKind kind) {

@@ -10,12 +10,20 @@ import java.util.stream.Stream;
  * A move that waits for the {@link MoveWindow}.
  *
  * @param load the work that its segment causes here
+ * @param urgent whether it ends the queue, so that waiting for that would be futile
+ * @param failures of its earlier attempts
  */
-record QueuedMove(Configuration from, MigrationRequest request, double load) {
+record QueuedMove(
+    Configuration from, MigrationRequest request, double load, boolean urgent, int failures) {
 
-  /** The most load for each byte first, so that the first moves relieve most. */
+  /**
+   * The most load for each byte first, so that the first moves relieve most. Those that keep being
+   * declined must not take every turn.
+   */
   static final Comparator<QueuedMove> ORDER =
-      Comparator.<QueuedMove>comparingDouble(move -> -move.relief() / move.work())
+      Comparator.<QueuedMove, Boolean>comparing(move -> !move.urgent)
+          .thenComparingInt(QueuedMove::failures)
+          .thenComparingDouble(move -> -move.relief() / move.work())
           .thenComparingInt(QueuedMove::segment);
 
   /** A primary does about three times the work of a backup. */

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * recede as time passes.
  */
 final class Deadlines {
+  /** Copies leave a stopping node only to keep a majority, and it waits about this long. */
+  private static final double STOP_SECONDS = 10;
+
   private final double threshold;
   private final Kept<Integer> repairStarts = new Kept<>();
   private final Kept<NodeId> fillEnds = new Kept<>();
@@ -128,7 +131,10 @@ final class Deadlines {
       return Due.NONE;
     }
     GrowthReport growth = report.load().growth();
-    double window = view.maintenanceSeconds().getOrDefault(node, Double.POSITIVE_INFINITY);
+    double window =
+        Math.min(
+            view.maintenanceSeconds().getOrDefault(node, Double.POSITIVE_INFINITY),
+            report.leave() == NodeLifecycle.STOPS ? STOP_SECONDS : Double.POSITIVE_INFINITY);
     return new Due(
         peak(node, report.load(), reliefSeconds, nowSeconds),
         MoveDeadline.in(Cause.MAINTENANCE, window)

@@ -42,6 +42,9 @@ public final class MovePacer {
 
   private static final double RELIEF_SECONDS_MIN = 30;
 
+  /** With less time than this, there is none to find out whether the present pace will do. */
+  private static final double MEASURE_SECONDS = 4;
+
   private final NodeId self;
   private final MovePace pace;
   private final Deadlines deadlines;
@@ -121,7 +124,9 @@ public final class MovePacer {
       SortedMap<NodeId, Due> due, SortedMap<NodeId, Double> work) {
     MoveDeadline first =
         due.values().stream().map(Due::firm).reduce(MoveDeadline.NONE, MoveDeadline::orEarlier);
-    behind = first.exists() && (behind || backlog.secondsLeft() > copySeconds(first));
+    behind =
+        first.exists()
+            && (behind || Math.max(MEASURE_SECONDS, backlog.secondsLeft()) > copySeconds(first));
     TreeMap<NodeId, Double> rates = new TreeMap<>();
     work.forEach(
         (target, bytes) -> {
@@ -217,7 +222,9 @@ public final class MovePacer {
   public PaceReport report(PaceLimits limits, boolean yielding) {
     return new PaceReport(
         (float) rate.present(),
-        pace.isCopying() || !backlog.isEmpty() ? limit(limits, yielding) : PaceLimit.NONE,
+        pace.isCopying() || !backlog.isEmpty() || yielding
+            ? limit(limits, yielding)
+            : PaceLimit.NONE,
         (float) limits.ceiling(),
         (float) Math.min(rate.lasting(), limits.ceiling()),
         backlog.bytes(),

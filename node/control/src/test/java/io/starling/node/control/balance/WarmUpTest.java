@@ -20,7 +20,7 @@ class WarmUpTest {
   private static final int ROLES = 256;
 
   private final World world = new World(4);
-  private WarmUp warmUp = new WarmUp(Duration.ofSeconds(14));
+  private WarmUp warmUp = new WarmUp(Duration.ofSeconds(14), 3);
   private long now = 1000 * SECOND;
 
   @BeforeEach
@@ -73,7 +73,7 @@ class WarmUpTest {
 
   @Test
   void mayLeadAllAtOnceIfTheSettingsSaySo() {
-    warmUp = new WarmUp(Duration.ZERO);
+    warmUp = new WarmUp(Duration.ZERO, 3);
     assertEquals(Integer.MAX_VALUE, rolesAfter(1));
   }
 
@@ -110,8 +110,15 @@ class WarmUpTest {
 
   @Test
   void takesAsLongAsTheSettingsSay() {
-    warmUp = new WarmUp(Duration.ofMinutes(8));
+    warmUp = new WarmUp(Duration.ofMinutes(8), 3);
     assertEquals(1, rolesAfter(11));
     assertEquals(33, rolesAfter(240));
+  }
+
+  @Test
+  void waitsForNoCopiesIfEachComesWithItsRole() {
+    warmUp = new WarmUp(Duration.ofSeconds(14), 1);
+    holdCopies(0);
+    assertEquals(1, rolesAfter(11));
   }
 }

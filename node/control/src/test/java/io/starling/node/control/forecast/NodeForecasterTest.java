@@ -350,4 +350,20 @@ class NodeForecasterTest {
         .mapToDouble(each -> each.persistence() * current + each.offset())
         .toArray();
   }
+
+  @Test
+  void anImportedLogTakesTheMixOfReadsAndWritesThatWasMeasured() {
+    LoadHistory<SegmentQuantity> history = LoadHistory.ofSegment();
+    Sample<SegmentQuantity> sample = new Sample<>();
+    for (long at = NOW - 2 * DAY; at < NOW; at += MINUTE) {
+      boolean measured = at >= NOW - 5 * MINUTE;
+      history.add(
+          measured
+              ? sample.of(60).with(SegmentQuantity.WRITES, 180).with(SegmentQuantity.BYTES_IN, 9e3)
+              : sample.of(60).with(SegmentQuantity.READS, 6_000),
+          at + MINUTE);
+    }
+
+    assertEquals(1, UsualDemand.of(history).ofOneCommand().writes(), 0.01);
+  }
 }

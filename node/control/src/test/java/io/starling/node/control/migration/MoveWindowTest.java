@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.migration.MigrationMessage.Declined;
 import io.starling.node.control.migration.MigrationMessage.Granted;
 import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.node.control.migration.MigrationMessage.Offer;
@@ -176,7 +177,7 @@ class MoveWindowTest {
     clients.waitingAt.add(id(1));
     run(250, false);
     want(7, MoveKind.FILL, BYTES);
-    run(1_500, false);
+    run(250, false);
     assertEquals(List.of(0, 7), started());
   }
 
@@ -256,5 +257,40 @@ class MoveWindowTest {
     unused = mover.adopted(new Configuration(SEGMENTS, 2, id(1), ids(1, 3, 4)), now);
     run(250, false);
     assertEquals(List.of(), aims.get(SEGMENTS).learners());
+  }
+
+  @Test
+  void aLongFillStarvesNoOrder() {
+    clients.waitingAt.add(id(1));
+    want(150, MoveKind.MANUAL, BYTES);
+    run(500, true);
+    assertEquals(List.of(0, 150), started());
+  }
+
+  @Test
+  void movesThatAreAlwaysDeclinedLeaveTurnsForTheOthers() {
+    clients.waitingAt.add(id(1));
+    for (int round = 0; round < 40; round++) {
+      run(250, false);
+      for (Offer offer : List.copyOf(open.values())) {
+        open.remove(offer.segment());
+        mover.receive(id(4), new Declined(offer.number(), DeclineReason.TOO_MANY), now);
+      }
+    }
+    assertEquals(List.of(0, 1, 2, 3, 4, 5, 6), started());
+  }
+
+  @Test
+  void aReliefDoesNotWaitForALongMoveForLoad() {
+    wants.clear();
+    clients.waitingAt.add(id(1));
+    want(0, MoveKind.BALANCE, 20_000 * BYTES);
+    want(1, MoveKind.BALANCE, 30_000 * BYTES);
+    clients.work.put(0, 1.0);
+    run(250, false);
+    want(2, MoveKind.BALANCE, BYTES);
+    clients.waitingFor.add(2);
+    run(250, false);
+    assertEquals(List.of(0, 2), started());
   }
 }

@@ -128,4 +128,20 @@ class OutlookTrackerTest {
     run(3600, segment -> random.nextDouble(0.02));
     assertFalse(tracker.isNoisy(0.07));
   }
+
+  @Test
+  void aBackupPaysLessForEachWriteOfASurge() {
+    Resources cores = new Resources(0.001, 0, 0, 0);
+    SegmentUse use = new SegmentUse(new Demand(0, 10, 0, 0, 0, 0, 0), cores, cores);
+    SegmentLoad load =
+        new SegmentLoad(0, true, 0, 0, KeyShares.NONE, 0, List.of(), use, use, List.of());
+    forecast =
+        new SegmentForecast(
+            List.of(new Prediction(1_000, 0, 0)), SegmentForecast.NONE.perCommand());
+
+    tracker.update(CAPACITY, List.of(load), segment -> forecast, 1);
+
+    assertEquals(1, tracker.of(0, false).mean(1, 0), 0.01);
+    assertEquals(0.43, tracker.of(0, true).mean(1, 0), 0.01);
+  }
 }

@@ -325,4 +325,12 @@ class MovePacerTest {
         new HealthReport(0, List.of()),
         List.of());
   }
+
+  @Test
+  void copiesThatKeepAMajorityThroughAStopWaitForNobody() {
+    kind = MoveKind.DRAIN;
+    reports.put(DEPARTING, report(NodeLifecycle.STOPS, LoadReport.UNKNOWN, MovesReport.NONE));
+    runUntil(1);
+    assertEquals(1e9, pacers.get(PRIMARY).requiredRate(new PaceLimits(0, 1e9, Duration.ZERO)));
+  }
 }

@@ -24,6 +24,8 @@ public final class RequestWindows {
   private long bytesLimit = LOOP_BYTES_MIN;
   private long answeredKeys;
   private long answeredBytes;
+  private double keysPerNano;
+  private double bytesPerNano;
   private long measuredSinceNanos;
   private long totalKeys;
   private long totalBytes;
@@ -35,6 +37,8 @@ public final class RequestWindows {
       keysLimit = Math.clamp(next(keysLimit, answeredKeys, elapsed), LOOP_KEYS_MIN, LOOP_KEYS_MAX);
       bytesLimit =
           Math.clamp(next(bytesLimit, answeredBytes, elapsed), LOOP_BYTES_MIN, LOOP_BYTES_MAX);
+      keysPerNano = (keysPerNano + (double) answeredKeys / elapsed) / 2;
+      bytesPerNano = (bytesPerNano + (double) answeredBytes / elapsed) / 2;
       answeredKeys = 0;
       answeredBytes = 0;
       measuredSinceNanos = nowNanos;
@@ -46,9 +50,14 @@ public final class RequestWindows {
     return Math.max(limit - limit / 8, answered * TARGET_NANOS / elapsedNanos);
   }
 
-  /** Whether half of the loop's total is in use. */
-  boolean areCrowded() {
-    return 2 * totalKeys >= keysLimit || 2 * totalBytes >= bytesLimit;
+  /**
+   * Whether half of the loop's total is in use, beyond the requests that are merely under way.
+   *
+   * @param transitNanos that a request spends in the network
+   */
+  boolean areCrowded(long transitNanos) {
+    return totalKeys - keysPerNano * (double) transitNanos >= keysLimit / 2.0
+        || totalBytes - bytesPerNano * (double) transitNanos >= bytesLimit / 2.0;
   }
 
   /** The unanswered requests of one connection. */

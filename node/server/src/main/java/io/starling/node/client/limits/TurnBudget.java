@@ -92,9 +92,13 @@ public final class TurnBudget {
     return windows.new Window();
   }
 
-  /** Whether a connection awaits its turn, or unanswered requests pile up. */
-  public boolean hasQueue() {
-    return !line.isEmpty() || windows.areCrowded();
+  /**
+   * Whether a connection awaits its turn, or unanswered requests pile up.
+   *
+   * @param transitNanos that a request spends in the network
+   */
+  public boolean hasQueue(long transitNanos) {
+    return !line.isEmpty() || windows.areCrowded(transitNanos);
   }
 
   private boolean isSpent() {

@@ -59,4 +59,19 @@ class RequestWindowsTest {
     busy.forEach(RequestWindows.Window::clear);
     assertEquals(RequestWindows.CONNECTION_KEYS_MAX, fill(windows.new Window(), 10));
   }
+
+  @Test
+  void requestsThatAreOnlyUnderWayToAFarMemberAreNoQueue() {
+    RequestWindows far = new RequestWindows();
+    RequestWindows.Window client = far.new Window();
+    client.add(150, 0);
+    for (long millis = 1; millis <= 1_000; millis++) {
+      client.add(5, 0);
+      client.remove(5, 0);
+      client.adapt(millis * 1_000_000);
+    }
+
+    assertTrue(far.areCrowded(0));
+    assertFalse(far.areCrowded(30_000_000));
+  }
 }
