@@ -49,6 +49,9 @@ final class ProjectedCluster implements Outlooks<NodeId> {
   /** As a share of the node's CPU: it does not matter where a smaller forecast load is. */
   private static final double JUMP_MIN = 0.02;
 
+  /** Prices that differ by more are not those of equal work. */
+  private static final double PRICE_RATIO_MAX = 3;
+
   final ReportedCluster reported;
 
   private final BalancerState state;
@@ -367,12 +370,29 @@ final class ProjectedCluster implements Outlooks<NodeId> {
       double then = load.mean(moment, 0);
       if (then > 2 * load.mean(0, 0)
           && then > JUMP_MIN * own
-          && (ofNode(move.to()).mean(moment, 0) + then) * own
+          && (forecastCores(move.to(), moment) + then) * own
               > ofNode(state.self).mean(moment, 0) * target) {
         return true;
       }
     }
     return false;
+  }
+
+  /**
+   * A node's cores, with the rise that it has reported at this node's prices. Equal nodes learn
+   * marginal costs that differ twofold, depending on how busy they have been.
+   */
+  double forecastCores(NodeId node, int moment) {
+    double cores = ofNode(node).mean(moment, 0);
+    double ownPrice = state.outlook.workPrice();
+    double itsPrice = report(node).outlook().workPrice();
+    if (node.equals(state.self) || ownPrice <= 0 || itsPrice <= 0) {
+      return cores;
+    }
+    Outlook reported = ReportedOutlook.decode(report(node), state.horizons);
+    double rise = Math.max(0, reported.mean(moment, 0) - reported.mean(0, 0));
+    return cores
+        + rise * (Math.clamp(ownPrice / itsPrice, 1 / PRICE_RATIO_MAX, PRICE_RATIO_MAX) - 1);
   }
 
   @Override

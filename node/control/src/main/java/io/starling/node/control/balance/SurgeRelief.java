@@ -12,7 +12,6 @@ import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.PaceReport;
-import io.starling.node.control.outlook.ReportedOutlook;
 import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -34,9 +33,6 @@ final class SurgeRelief {
 
   /** A target must end below this share of the source's load, since forecasts are rough. */
   private static final double TARGET_MAX = 0.7;
-
-  /** Prices that differ by more are not those of equal work. */
-  private static final double PRICE_RATIO_MAX = 3;
 
   /** The busy share of a loop that has room. */
   private static final double CALM = 0.6;
@@ -223,23 +219,6 @@ final class SurgeRelief {
     return load.mean(moment, 0) > (1 + RISE_MIN) * load.mean(0, 0);
   }
 
-  /**
-   * A node's cores, with the rise that it has reported at this node's prices. Equal nodes learn
-   * marginal costs that differ twofold, depending on how busy they have been.
-   */
-  private double forecast(ProjectedCluster cluster, NodeId node, int moment) {
-    double cores = cluster.ofNode(node).mean(moment, 0);
-    double ownPrice = state.outlook.workPrice();
-    double itsPrice = cluster.report(node).outlook().workPrice();
-    if (node.equals(state.self) || ownPrice <= 0 || itsPrice <= 0) {
-      return cores;
-    }
-    Outlook reported = ReportedOutlook.decode(cluster.report(node), state.horizons);
-    double rise = Math.max(0, reported.mean(moment, 0) - reported.mean(0, 0));
-    return cores
-        + rise * (Math.clamp(ownPrice / itsPrice, 1 / PRICE_RATIO_MAX, PRICE_RATIO_MAX) - 1);
-  }
-
   /** Its average stays over the threshold for some seconds after its load has ended. */
   private boolean isStillOverloaded(LoadReport report) {
     return state.needsRelief(report)
@@ -256,14 +235,14 @@ final class SurgeRelief {
         view.smoothed().nodes().stream()
             .filter(
                 node ->
-                    forecast(cluster, node.id(), moment)
+                    cluster.forecastCores(node.id(), moment)
                         >= (1 - STEADY) * risk.utilisation() * node.capacity().cpu())
             .count();
     for (NodeView<NodeId> node : view.smoothed().nodes()) {
       boolean busy = isStillOverloaded(cluster.report(node.id()));
       view.add(
           node,
-          forecast(cluster, node.id(), moment),
+          cluster.forecastCores(node.id(), moment),
           node.capacity().cpu(),
           busy || node.id().equals(state.self) ? 0 : TARGET_MAX * risk.utilisation(),
           rivals);
