@@ -423,7 +423,7 @@ public final class NodeLoop {
   private void tell() {
     log.flush();
     snapshot = shard.snapshots();
-    readShares.spread(ReadHelpers.of(hotSegments, shard, now()));
+    readShares.spread(SpreadReaders.of(hotSegments, shard, now()));
   }
 
   /** The segments of this loop as they were a moment ago; for any thread. */

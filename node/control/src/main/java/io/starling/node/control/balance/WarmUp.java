@@ -23,8 +23,8 @@ import java.util.List;
 final class WarmUp {
   private static final Duration COLD = Duration.ofSeconds(10);
 
-  /** With fewer, a first role has stalled its requests for longer than a lease. */
-  private static final int COPIES_MIN = 15;
+  /** A role with the very first copy can stall its requests for longer than a lease. */
+  private static final int COPIES_MIN = 8;
 
   /** In a cluster with few segments, this part of a fair share of the roles will do. */
   private static final double COPIES_SHARE = 0.5;

@@ -1,8 +1,11 @@
 package io.starling.node.control.pace;
 
 import io.starling.gossip.status.LoadAhead;
+import io.starling.gossip.status.LoadOutlook.Estimate;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.Resources;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads from a node's report when its load will cross the threshold. */
 final class PeakForecast {
@@ -21,7 +24,7 @@ final class PeakForecast {
       return 0;
     }
     int from = 0;
-    for (LoadAhead ahead : load.ahead()) {
+    for (LoadAhead ahead : horizons(load)) {
       double then = utilisation(load, backgroundCores, ahead);
       if (then >= threshold) {
         return from + (ahead.seconds() - from) * (threshold - before) / (then - before);
@@ -30,6 +33,28 @@ final class PeakForecast {
       from = ahead.seconds();
     }
     return Double.POSITIVE_INFINITY;
+  }
+
+  /** The minutes that moves are decided for, and then the hours. */
+  private static List<LoadAhead> horizons(LoadReport load) {
+    List<Estimate> near = load.outlook().estimates();
+    List<LoadAhead> all = new ArrayList<>();
+    for (int i = 1; i < near.size(); i++) {
+      Estimate now = near.getFirst();
+      Estimate then = near.get(i);
+      all.add(
+          new LoadAhead(
+              then.seconds(),
+              then.cpu() - now.cpu(),
+              then.network() - now.network(),
+              0,
+              0,
+              then.diskIo() - now.diskIo(),
+              0));
+    }
+    int covered = near.isEmpty() ? 0 : near.getLast().seconds();
+    load.ahead().stream().filter(far -> far.seconds() > covered).forEach(all::add);
+    return all;
   }
 
   private static double utilisation(LoadReport load, double backgroundCores, LoadAhead ahead) {

@@ -268,7 +268,7 @@ class OverloadReliefTest extends BalancerFixture {
     assertEquals("no other node has spare capacity; add nodes", balancer.report().stall());
     world.nodes.add(id(4));
     decide(world);
-    assertTrue(pending(world, MoveKind.SPREAD).size() >= 10);
+    assertTrue(pending(world, MoveKind.SPREAD).size() >= 8, "those that come without a role");
     refuse(MoveKind.SPREAD, 4);
     for (int i = 0; i < 32; i++) {
       run(1);
@@ -286,7 +286,7 @@ class OverloadReliefTest extends BalancerFixture {
     run(25);
     assertTrue(pending(world, MoveKind.SPREAD).isEmpty());
     run(7);
-    assertTrue(pending(world, MoveKind.SPREAD).size() >= 10);
+    assertTrue(pending(world, MoveKind.SPREAD).size() >= 8, "those that come without a role");
   }
 
   @Test

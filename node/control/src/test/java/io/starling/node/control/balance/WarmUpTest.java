@@ -26,7 +26,7 @@ class WarmUpTest {
   @BeforeEach
   void clientsAsk() {
     world.operationsPerSecond = 1000;
-    holdCopies(15);
+    holdCopies(8);
   }
 
   private void holdCopies(int count) {
@@ -95,9 +95,9 @@ class WarmUpTest {
 
   @Test
   void leadsNothingUntilItHasSomeCopies() {
-    holdCopies(14);
+    holdCopies(7);
     assertEquals(0, rolesAfter(30));
-    holdCopies(15);
+    holdCopies(8);
     assertEquals(1, rolesAfter(1));
   }
 

@@ -12,6 +12,8 @@ import io.starling.gossip.status.GrowthReport;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
 import io.starling.gossip.status.LoadAhead;
+import io.starling.gossip.status.LoadOutlook;
+import io.starling.gossip.status.LoadOutlook.Estimate;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.MoveCause;
 import io.starling.gossip.status.MoveDeadline;
@@ -332,5 +334,16 @@ class MovePacerTest {
     reports.put(DEPARTING, report(NodeLifecycle.STOPS, LoadReport.UNKNOWN, MovesReport.NONE));
     runUntil(1);
     assertEquals(1e9, pacers.get(PRIMARY).requiredRate(new PaceLimits(0, 1e9, Duration.ZERO)));
+  }
+
+  @Test
+  void aPeakInTheNextMinutesIsNotTakenForOneInAnHour() {
+    List<Estimate> near =
+        List.of(new Estimate(0, 0.5f, 0, 0, 0, 0, 0), new Estimate(300, 1, 0, 0, 0, 0, 0));
+    departing(
+        load(0.5, new LoadAhead(3_600, 0.5f, 0, 0.5f, 0))
+            .withOutlook(new LoadOutlook(near, false, false)));
+    runUntil(1);
+    assertEquals(150, pace().deadline().seconds(), 1);
   }
 }

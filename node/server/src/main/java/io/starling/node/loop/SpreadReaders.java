@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Finds the members that may answer reads of hot segments for their primary. */
-final class ReadHelpers {
-  private ReadHelpers() {}
+final class SpreadReaders {
+  private SpreadReaders() {}
 
   /** While nothing is written a member that stands still stays equal. */
   static SortedMap<Integer, List<NodeId>> of(Hot hotSegments, Shard shard, Now now) {
