@@ -112,6 +112,9 @@ public final class Lineages implements LineageGate {
   /** As peers have witnessed it. */
   private Lineage latestOfThisNode = Lineage.NONE;
 
+  /** What this process's repair has continued, until it has a peer. */
+  private @Nullable Lineage repairedFrom;
+
   /**
    * @param inquires whether the node admits nobody until {@link #endInquiry}
    * @param runId random
@@ -188,6 +191,9 @@ public final class Lineages implements LineageGate {
     if ((formerPeers.contains(peer) && !lineage.equals(Lineage.NONE)) || own.equals(Lineage.NONE)) {
       join();
     }
+    if (isOpen()) {
+      repairedFrom = null;
+    }
     return isOpen();
   }
 
@@ -202,6 +208,7 @@ public final class Lineages implements LineageGate {
   public synchronized void testified(Testimony testimony) {
     NodeId peer = testimony.peer();
     if (own.relativeTo(testimony.ofThisNode()) == Order.DIVERGED) {
+      repairAgainIfOvertaken(testimony);
       return;
     }
     if (!peer.equals(self) && testimony.theirs().relativeTo(witnessed(peer)) == Order.DIVERGED) {
@@ -211,6 +218,19 @@ public final class Lineages implements LineageGate {
       }
     } else if (phase == Phase.INQUIRING || phase == Phase.UNJOINED) {
       believe(testimony);
+    }
+  }
+
+  /**
+   * The last progress of the previous process can reach all peers after the inquiry, and none would
+   * then admit the repair. Nobody has seen it yet, so it may as well continue that later lineage.
+   */
+  private void repairAgainIfOvertaken(Testimony testimony) {
+    if (repairedFrom != null
+        && !storing
+        && testimony.twin() == Twin.NONE
+        && repairedFrom.relativeTo(testimony.ofThisNode()) == Order.EARLIER) {
+      disowned(testimony.ofThisNode(), 0);
     }
   }
 
@@ -279,6 +299,7 @@ public final class Lineages implements LineageGate {
 
   private synchronized void disowned(Lineage latest, long restoredAtMillis) {
     hasRun = true;
+    repairedFrom = restoredAtMillis == 0 ? latest : null;
     store(latest.with(new Lineage.Run(runId, 0, /* repairs= */ true, restoredAtMillis)));
   }
 

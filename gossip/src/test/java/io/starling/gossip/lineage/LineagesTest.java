@@ -85,6 +85,24 @@ final class LineagesTest implements Lineages.Output {
   }
 
   @Test
+  void aRepairThatNoPeerHasAdmittedContinuesProgressThatCameLate() {
+    testify(LATER, Twin.NONE);
+    node.endInquiry();
+    disk.removeFirst().run();
+    disk.removeFirst().run();
+
+    testify(LATER.advanced(), Twin.RUNNING);
+    assertEquals(List.of(), disk);
+    testify(LATER.advanced(), Twin.NONE);
+    disk.removeFirst().run();
+    assertEquals(Order.LATER, node.own().relativeTo(LATER.advanced()));
+
+    assertTrue(node.admit(PEER, LATER));
+    testify(LATER.advanced().advanced(), Twin.NONE);
+    assertEquals(List.of(), disk);
+  }
+
+  @Test
   void aNodeThatHasJoinedBelievesNobodyAboutItself() {
     node.endInquiry();
     assertTrue(node.admit(PEER, LATER));
