@@ -226,11 +226,19 @@ public final class Lineages implements LineageGate {
    * then admit the repair. Nobody has seen it yet, so it may as well continue that later lineage.
    */
   private void repairAgainIfOvertaken(Testimony testimony) {
-    if (repairedFrom != null
-        && !storing
+    Lineage from = repairedFrom;
+    Lineage later = testimony.ofThisNode();
+    if (from == null || !isOpen() || storing || testimony.twin() == Twin.UNCERTAIN) {
+      return;
+    }
+    // Only once, and only for the same run: a copy must not wait for its original to stop.
+    repairedFrom = null;
+    if (repairing
         && testimony.twin() == Twin.NONE
-        && repairedFrom.relativeTo(testimony.ofThisNode()) == Order.EARLIER) {
-      disowned(testimony.ofThisNode(), 0);
+        && from.generation() == later.generation()
+        && from.relativeTo(later) == Order.EARLIER) {
+      beginRepair();
+      output.rolledBack(testimony.peer(), () -> disowned(later, 0));
     }
   }
 
@@ -279,6 +287,7 @@ public final class Lineages implements LineageGate {
     } else if (knowsMore != null) {
       Lineage latest = latestOfThisNode;
       beginRepair();
+      repairedFrom = latest;
       output.rolledBack(knowsMore, () -> disowned(latest, 0));
     }
   }
@@ -299,7 +308,6 @@ public final class Lineages implements LineageGate {
 
   private synchronized void disowned(Lineage latest, long restoredAtMillis) {
     hasRun = true;
-    repairedFrom = restoredAtMillis == 0 ? latest : null;
     store(latest.with(new Lineage.Run(runId, 0, /* repairs= */ true, restoredAtMillis)));
   }
 

@@ -86,20 +86,38 @@ final class LineagesTest implements Lineages.Output {
 
   @Test
   void aRepairThatNoPeerHasAdmittedContinuesProgressThatCameLate() {
+    repair();
+
+    testify(LATER.advanced(), Twin.NONE);
+    assertFalse(node.admit(PEER, LATER));
+    disk.removeFirst().run();
+    disk.removeFirst().run();
+
+    assertEquals(Order.LATER, node.own().relativeTo(LATER.advanced()));
+    testify(LATER.advanced().advanced(), Twin.NONE);
+    assertEquals(2, rollbacks);
+  }
+
+  @Test
+  void aRepairedCopyDoesNotWaitForItsOriginalToStop() {
+    repair();
+    testify(LATER.advanced(), Twin.RUNNING);
+    testify(LATER.advanced(), Twin.NONE);
+    assertEquals(1, rollbacks);
+  }
+
+  @Test
+  void aRepairedCopyDoesNotFollowALaterRunOfItsOriginal() {
+    repair();
+    testify(LATER.withRun(7, false), Twin.NONE);
+    assertEquals(1, rollbacks);
+  }
+
+  private void repair() {
     testify(LATER, Twin.NONE);
     node.endInquiry();
     disk.removeFirst().run();
     disk.removeFirst().run();
-
-    testify(LATER.advanced(), Twin.RUNNING);
-    assertEquals(List.of(), disk);
-    testify(LATER.advanced(), Twin.NONE);
-    disk.removeFirst().run();
-    assertEquals(Order.LATER, node.own().relativeTo(LATER.advanced()));
-
-    assertTrue(node.admit(PEER, LATER));
-    testify(LATER.advanced().advanced(), Twin.NONE);
-    assertEquals(List.of(), disk);
   }
 
   @Test

@@ -33,9 +33,10 @@ public final class RoundTrips {
     shortestNanos.remove(peer);
   }
 
-  /** The round trip to the farthest peer when nothing queues; 0 without peers. */
+  /** The round trip within which half of the peers answer when nothing queues; 0 without peers. */
   public long distanceNanos() {
-    return shortestNanos.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    long[] sorted = shortestNanos.values().stream().mapToLong(Long::longValue).sorted().toArray();
+    return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];
   }
 
   /** A copy. */

@@ -320,7 +320,7 @@ public final class Shard {
     return heartbeats.delays();
   }
 
-  /** The round trip to the farthest member when nothing queues. */
+  /** The round trip to a majority of members when nothing queues. */
   public long distanceNanos() {
     return heartbeats.distanceNanos();
   }

@@ -74,6 +74,10 @@ final class MovePlanner {
     if (!plan.movesLoad()) {
       surge.choose(constraints(plan.cluster())).ifPresent(plan::offer);
     }
+    if (spreading.isBeingFilled(nowNanos)) {
+      plan.offer(spreading.fillCandidates());
+      return plan;
+    }
     long nowMillis = cluster.reported.nowMillis;
     if (!plan.movesLoad()
         && !reliefs.passesRoles()

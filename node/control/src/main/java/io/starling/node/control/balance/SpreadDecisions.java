@@ -22,6 +22,7 @@ final class SpreadDecisions {
   private List<Candidate> zone = List.of();
   private List<Candidate> fill = List.of();
   private @Nullable Long filledAtNanos;
+  private @Nullable Long selfFilledAtNanos;
 
   /** The segment whose copies are being separated; -1 if none. */
   private int separating = -1;
@@ -49,6 +50,7 @@ final class SpreadDecisions {
             reported.nowNanos);
     if (!steps.isEmpty()) {
       filledAtNanos = reported.nowNanos;
+      selfFilledAtNanos = spreading.isFilling(state.self) ? filledAtNanos : selfFilledAtNanos;
     }
     fill = fills(steps, cluster);
     if (!state.pending.concern(separating)) {
@@ -143,6 +145,15 @@ final class SpreadDecisions {
     Long last = filledAtNanos;
     return spreading.waits()
         || (last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos());
+  }
+
+  /**
+   * The same for this node. It then looks overloaded by compiling and copying, which pass, and
+   * would give back what it has just received.
+   */
+  boolean isBeingFilled(long nowNanos) {
+    Long last = selfFilledAtNanos;
+    return last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos();
   }
 
   /** Call it also while balancing is suspended, as it is when one of three nodes ails. */

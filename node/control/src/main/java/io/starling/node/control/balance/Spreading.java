@@ -283,6 +283,10 @@ final class Spreading {
     return !hasTooFewNodes(around) && counts.membersMin() < replicas;
   }
 
+  boolean isFilling(NodeId node) {
+    return underfilled.isFilling(node);
+  }
+
   /** Whether some node is to be filled once all segments have their members, or it is warm. */
   boolean waits() {
     return waits;

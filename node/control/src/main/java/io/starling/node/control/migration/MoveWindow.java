@@ -89,7 +89,7 @@ final class MoveWindow {
     return running < 1 << Math.min(DOUBLINGS_MAX, doublings)
         && (move.urgent()
             || !pausedUntilNanos.containsKey(move.request().kind())
-            || !waitAtAny(move.involved()));
+            || (!move.late() && !waitAtAny(move.involved())));
   }
 
   void started(QueuedMove move, long nowNanos) {

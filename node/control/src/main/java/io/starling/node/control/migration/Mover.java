@@ -175,9 +175,19 @@ public final class Mover {
 
   private void aimAll(long nowNanos) {
 
-    outbound.beginRound();
+    outbound.beginRound(standing.leaving() && isMostlyBackup());
     aim(known, nowNanos);
     goOn(nowNanos);
+  }
+
+  /**
+   * A draining node keeps its roles until most of its other copies have left. The remaining nodes
+   * then make those moves while they still have time to spare.
+   */
+  private boolean isMostlyBackup() {
+    long led = known.values().stream().filter(each -> each.primary().equals(self)).count();
+    long held = known.values().stream().filter(each -> each.hasMember(self)).count();
+    return held - led > led / 4;
   }
 
   private void aimAt(int segment, long nowNanos) {

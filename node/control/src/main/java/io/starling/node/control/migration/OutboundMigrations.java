@@ -42,6 +42,16 @@ final class OutboundMigrations {
   /** A move that has come no further for this long no longer keeps the next from starting. */
   private static final Duration STUCK = Duration.ofSeconds(10);
 
+  /** The starts that a required rate allows go to the kinds that can have a deadline. */
+  private static final List<MoveKind> DEADLINES_FIRST =
+      List.of(
+          MoveKind.FILL,
+          MoveKind.DRAIN,
+          MoveKind.BALANCE,
+          MoveKind.UNDO,
+          MoveKind.MANUAL,
+          MoveKind.SPREAD);
+
   private final MigrationSettings settings;
   private final BiConsumer<NodeId, MigrationMessage> output;
   private final Consumer<MoveEvent> events;
@@ -57,6 +67,7 @@ final class OutboundMigrations {
   /** Segments whose last failed attempt met a target that was busy with other copies. */
   private final TreeSet<Integer> queuedAtTarget = new TreeSet<>();
 
+  private boolean backupsFirst;
   private long nextNumber;
 
   private final MoveQueue queue = new MoveQueue();
@@ -110,13 +121,19 @@ final class OutboundMigrations {
               request,
               clients.workOf(segment),
               isUrgent(segment, request),
+              backupsFirst && request.kind() == MoveKind.DRAIN,
               tried(segment).count()));
     }
     return present;
   }
 
-  /** All segments are about to be asked for, with {@link #towards}. */
-  void beginRound() {
+  /**
+   * All segments are about to be asked for, with {@link #towards}.
+   *
+   * @param leavesAsBackup whether other primaries still have to move many copies of this node
+   */
+  void beginRound(boolean leavesAsBackup) {
+    backupsFirst = leavesAsBackup;
     queue.clear();
   }
 
@@ -130,7 +147,7 @@ final class OutboundMigrations {
             .toList();
     window.observe(involved, nowNanos);
     List<Integer> granted = new ArrayList<>();
-    for (MoveKind kind : MoveKind.values()) {
+    for (MoveKind kind : DEADLINES_FIRST) {
       startQueued(kind, granted::add, nowNanos);
     }
     return granted;

@@ -11,10 +11,16 @@ import java.util.stream.Stream;
  *
  * @param load the work that its segment causes here
  * @param urgent whether it ends the queue, so that waiting for that would be futile
+ * @param late whether it should come after those of other nodes
  * @param failures of its earlier attempts
  */
 record QueuedMove(
-    Configuration from, MigrationRequest request, double load, boolean urgent, int failures) {
+    Configuration from,
+    MigrationRequest request,
+    double load,
+    boolean urgent,
+    boolean late,
+    int failures) {
 
   /**
    * The most load for each byte first, so that the first moves relieve most. Those that keep being

@@ -30,6 +30,7 @@ final class Deadlines {
   private final double threshold;
   private final Kept<Integer> repairStarts = new Kept<>();
   private final Kept<NodeId> fillEnds = new Kept<>();
+  private final Kept<NodeId> stops = new Kept<>();
   private final Kept<NodeId> peaks = new Kept<>();
   private final Kept<NodeId> backgroundCores = new Kept<>();
 
@@ -94,7 +95,7 @@ final class Deadlines {
         byTarget.merge(copy.target(), due, Due::orEarlier);
       }
     }
-    List.of(repairStarts, fillEnds, peaks, backgroundCores).forEach(Kept::endRound);
+    List.of(repairStarts, fillEnds, stops, peaks, backgroundCores).forEach(Kept::endRound);
     return new Found(byTarget, earliest);
   }
 
@@ -134,7 +135,9 @@ final class Deadlines {
     double window =
         Math.min(
             view.maintenanceSeconds().getOrDefault(node, Double.POSITIVE_INFINITY),
-            report.leave() == NodeLifecycle.STOPS ? STOP_SECONDS : Double.POSITIVE_INFINITY);
+            report.leave() == NodeLifecycle.STOPS
+                ? stops.lowest(node, nowSeconds + STOP_SECONDS) - nowSeconds
+                : Double.POSITIVE_INFINITY);
     return new Due(
         peak(node, report.load(), reliefSeconds, nowSeconds),
         MoveDeadline.in(Cause.MAINTENANCE, window)

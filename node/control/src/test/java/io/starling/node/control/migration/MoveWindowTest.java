@@ -38,6 +38,7 @@ class MoveWindowTest {
   private final TreeMap<Integer, TargetConfiguration> aims = new TreeMap<>();
   private final TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
   private final Mover mover = new Mover(id(1), MigrationSettings.DEFAULT, 1, clients, new Told());
+  private boolean leaving;
   private long now = -5_000 * MILLI;
 
   MoveWindowTest() {
@@ -68,7 +69,7 @@ class MoveWindowTest {
         List.copyOf(open.keySet()).forEach(this::finish);
       }
       mover.want(wants, node -> true);
-      mover.tick(new AdmissionState(false, false, 1000, 1000), now);
+      mover.tick(new AdmissionState(leaving, false, 1000, 1000), now);
       List.copyOf(open.values())
           .forEach(offer -> mover.receive(id(4), new Granted(offer.number()), now));
     }
@@ -260,8 +261,9 @@ class MoveWindowTest {
   }
 
   @Test
-  void aLongFillStarvesNoOrder() {
+  void aLongRepairStarvesNoOrder() {
     clients.waitingAt.add(id(1));
+    wants.replaceAll((segment, old) -> new MigrationRequest(old.placement(), MoveKind.FILL, BYTES));
     want(150, MoveKind.MANUAL, BYTES);
     run(500, true);
     assertEquals(List.of(0, 150), started());
@@ -292,5 +294,22 @@ class MoveWindowTest {
     clients.waitingFor.add(2);
     run(250, false);
     assertEquals(List.of(0, 2), started());
+  }
+
+  @Test
+  void aDrainingNodeKeepsItsRolesUntilMostOfItsOtherCopiesHaveLeft() {
+    leaving = true;
+    for (int segment = 0; segment < SEGMENTS; segment++) {
+      want(segment, MoveKind.DRAIN, BYTES);
+      var unused =
+          mover.adopted(new Configuration(SEGMENTS + segment, 1, id(2), ids(1, 2, 3)), now);
+    }
+    run(6_000, true);
+    assertEquals(4, offers.size());
+    for (int segment = SEGMENTS; segment < 2 * SEGMENTS; segment++) {
+      var unused = mover.adopted(new Configuration(segment, 2, id(2), ids(2, 3, 4)), now);
+    }
+    run(7_000, true);
+    assertEquals(SEGMENTS, offers.size());
   }
 }
