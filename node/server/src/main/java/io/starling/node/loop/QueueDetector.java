@@ -20,6 +20,7 @@ final class QueueDetector {
   private LongPredicate connectionsHeld = unused -> false;
   private long transitNanos;
   private long standingNanos;
+  private boolean held;
   private boolean clientsWait;
 
   /** Takes the test whether the loop holds back requests of its connections. */
@@ -38,9 +39,14 @@ final class QueueDetector {
    */
   void tick(long elapsedNanos, long lateNanos, boolean pacing) {
     long elapsed = Math.max(0, elapsedNanos);
-    boolean held = pacing || connectionsHeld.test(transitNanos);
-    // What arrived during a pause says nothing about the time before its end.
-    long change = held ? Math.min(elapsed, STANDING_NANOS / 2) : -RELIEF_FACTOR * elapsed;
+    boolean heldBefore = held;
+    held = pacing || connectionsHeld.test(transitNanos);
+    // A tick may fall between a batch of replies and the requests that have waited at the client.
+    // And a late one says little about the time before it.
+    long change =
+        held || heldBefore
+            ? Math.min(elapsed, STANDING_NANOS / 2)
+            : -RELIEF_FACTOR * Math.min(elapsed, LoopTimer.TICK_NANOS);
     standingNanos = Math.clamp(standingNanos + change, 0, STANDING_NANOS);
     clientsWait = standingNanos == STANDING_NANOS || lateNanos >= STALL_NANOS;
   }

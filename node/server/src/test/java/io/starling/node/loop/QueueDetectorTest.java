@@ -22,7 +22,7 @@ class QueueDetectorTest {
   void aQueueCountsOnceItHasStoodForATenthOfASecond() {
     assertFalse(after(9, 10, true));
     assertTrue(after(1, 10, true));
-    assertFalse(after(1, 10, false));
+    assertFalse(after(2, 10, false));
   }
 
   @Test
@@ -36,9 +36,18 @@ class QueueDetectorTest {
 
   @Test
   void aShortGapDoesNotHideAQueue() {
-    after(9, 10, true);
-    after(1, 10, false);
+    after(8, 10, true);
+    after(2, 10, false);
     assertTrue(after(5, 10, true));
+  }
+
+  @Test
+  void aQueueAtTheClientShowsAlthoughEveryOtherTickFindsAllRequestsAnswered() {
+    after(10, 10, true);
+    for (int period = 0; period < 50; period++) {
+      assertTrue(after(1, 60, false));
+      assertTrue(after(1, 10, true));
+    }
   }
 
   @Test

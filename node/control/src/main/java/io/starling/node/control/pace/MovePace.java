@@ -14,8 +14,8 @@ import java.time.Duration;
  * </ol>
  */
 final class MovePace {
-  /** About a fiftieth of a core at each end. */
-  static final double RATE_MIN = 5e6;
+  /** About a fortieth of a core at each end. */
+  static final double RATE_MIN = 8e6;
 
   /** For each idle core, the rate with which copying begins. */
   private static final double FIRST_RATE = 40e6;

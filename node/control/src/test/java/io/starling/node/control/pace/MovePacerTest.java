@@ -41,8 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Saturated nodes replace a member's copies of 6 GB, which takes 1,200 s without a deadline. A
- * stream runs at the lowest rate of primary, backup and target, which know each other only by their
+ * Saturated nodes replace a member's copies of 6 GB, which takes 750 s without a deadline. A stream
+ * runs at the lowest rate of primary, backup and target, which know each other only by their
  * reports.
  */
 class MovePacerTest {
@@ -77,17 +77,17 @@ class MovePacerTest {
   void withoutADeadlineTheEndIsPredictedAndTheRateRemembered() {
     runUntil(100);
     assertEquals(MoveDeadline.NONE, pace().deadline());
-    assertEquals(1100, pace().secondsLeft(), 25);
-    assertEquals(5.5e9, (double) pace().remainingBytes(), 5e7);
-    runUntil(1500);
-    assertEquals(1200, second, 5);
+    assertEquals(650, pace().secondsLeft(), 15);
+    assertEquals(5.2e9, (double) pace().remainingBytes(), 5e7);
+    runUntil(1000);
+    assertEquals(750, second, 5);
     for (int i = 0; i < 10; i++) {
       rate = 0;
       step();
     }
     assertEquals(PaceLimit.NONE, pace().limit());
-    assertEquals(5e6, PaceReport.fillRate(reports.values()), 1e5);
-    assertEquals(5e6, pace().copyBytesPerSecond(), 1e5);
+    assertEquals(8e6, PaceReport.fillRate(reports.values()), 1e5);
+    assertEquals(8e6, pace().copyBytesPerSecond(), 1e5);
   }
 
   @Test

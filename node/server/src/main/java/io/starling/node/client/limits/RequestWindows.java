@@ -51,13 +51,13 @@ public final class RequestWindows {
   }
 
   /**
-   * Whether half of the loop's total is in use, beyond the requests that are merely under way.
+   * Whether a quarter of the loop's total is in use, beyond the requests that are merely under way.
    *
    * @param transitNanos that a request spends in the network
    */
   boolean areCrowded(long transitNanos) {
-    return totalKeys - keysPerNano * (double) transitNanos >= keysLimit / 2.0
-        || totalBytes - bytesPerNano * (double) transitNanos >= bytesLimit / 2.0;
+    return totalKeys - keysPerNano * (double) transitNanos >= keysLimit / 4.0
+        || totalBytes - bytesPerNano * (double) transitNanos >= bytesLimit / 4.0;
   }
 
   /** The unanswered requests of one connection. */
