@@ -3,6 +3,7 @@ package io.starling.node.control.migration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The moves that wait to start, at most one for each segment. Each kind has its own order. */
 final class MoveQueue {
   private final TreeMap<Integer, QueuedMove> bySegment = new TreeMap<>();
-  private final Map<MoveKind, TreeSet<QueuedMove>> byKind = new EnumMap<>(MoveKind.class);
+  private final Map<MoveKind, NavigableSet<QueuedMove>> byKind = new EnumMap<>(MoveKind.class);
 
   void put(QueuedMove move) {
     remove(move.segment());
@@ -40,7 +41,7 @@ final class MoveQueue {
   }
 
   @Nullable QueuedMove first(MoveKind kind) {
-    TreeSet<QueuedMove> moves = ofKind(kind);
+    NavigableSet<QueuedMove> moves = ofKind(kind);
     return moves.isEmpty() ? null : moves.first();
   }
 
@@ -51,7 +52,7 @@ final class MoveQueue {
         .toList();
   }
 
-  private TreeSet<QueuedMove> ofKind(MoveKind kind) {
+  private NavigableSet<QueuedMove> ofKind(MoveKind kind) {
     return byKind.computeIfAbsent(kind, unused -> new TreeSet<>(QueuedMove.ORDER));
   }
 }
