@@ -1,10 +1,13 @@
 package io.starling.node.control;
 
+import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.balance.Balancer;
 import io.starling.node.control.migration.Clients;
 import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What the controller knows of the clients, for its moves. */
 final class ClientView implements Clients {
@@ -21,6 +24,7 @@ final class ClientView implements Clients {
   private final LoadMonitor load;
   private final Balancer balancer;
   private final TreeMap<Integer, Double> work = new TreeMap<>();
+  private final Set<NodeId> busy = new TreeSet<>();
   private int presentFor;
 
   ClientView(ControllerInput input, LoadMonitor load, Balancer balancer) {
@@ -38,6 +42,12 @@ final class ClientView implements Clients {
             || load.load().p99Millis() >= SLOW_MILLIS;
     presentFor = present ? PRESENT_MEASURES : Math.max(0, presentFor - 1);
     work.clear();
+    busy.clear();
+    for (NodeStatus status : input.statuses()) {
+      if (status.report().utilisation().cpu() > balancer.policy().nodeThreshold()) {
+        busy.add(status.nodeId());
+      }
+    }
   }
 
   @Override
@@ -48,6 +58,11 @@ final class ClientView implements Clients {
   @Override
   public boolean waitAt(NodeId node) {
     return input.hasWaitingClients(node);
+  }
+
+  @Override
+  public boolean keepBusy(NodeId node) {
+    return busy.contains(node);
   }
 
   @Override

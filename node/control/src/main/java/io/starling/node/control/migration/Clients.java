@@ -11,6 +11,9 @@ public interface Clients {
   /** Whether requests queue at a node, or did a moment ago. */
   boolean waitAt(NodeId node);
 
+  /** Whether a node has so little CPU time to spare that several moves would make them wait. */
+  boolean keepBusy(NodeId node);
+
   /** Whether a segment moves because requests wait for one of its members. */
   boolean waitFor(int segment);
 

@@ -13,7 +13,8 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>Without clients there is no limit.
- *   <li>With clients, one move runs at a time. That doubles with each second in which nobody waits.
+ *   <li>With clients, one move runs at a time. That doubles with each second in which nobody waits,
+ *       and no node that the moves involve is over its threshold.
  *   <li>While requests queue at a node that a move involves, it starts only after a pause.
  *   <li>A minimum rate overrides both.
  * </ul>
@@ -68,7 +69,9 @@ final class MoveWindow {
     if (!active) {
       owedFromNanos = nowNanos;
     }
-    boolean waiting = clients.arePresent() && waitAtAny(involved);
+    boolean waiting =
+        clients.arePresent()
+            && (waitAtAny(involved) || involved.stream().anyMatch(clients::keepBusy));
     if (!active || waiting) {
       calmSinceNanos = nowNanos;
     }
@@ -101,7 +104,7 @@ final class MoveWindow {
     }
   }
 
-  /** Whether waiting clients keep the window at one move. */
+  /** Whether clients keep the window at one move. */
   boolean isNarrowed() {
     return narrowed;
   }

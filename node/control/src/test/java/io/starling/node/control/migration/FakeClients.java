@@ -8,7 +8,13 @@ final class FakeClients implements Clients {
   final TreeSet<NodeId> waitingAt = new TreeSet<>();
   final TreeSet<Integer> waitingFor = new TreeSet<>();
   final TreeMap<Integer, Double> work = new TreeMap<>();
+  final TreeSet<NodeId> busy = new TreeSet<>();
   boolean present;
+
+  @Override
+  public boolean keepBusy(NodeId node) {
+    return busy.contains(node);
+  }
 
   @Override
   public boolean arePresent() {

@@ -312,4 +312,11 @@ class MoveWindowTest {
     run(7_000, true);
     assertEquals(SEGMENTS, offers.size());
   }
+
+  @Test
+  void aBusyNodeWithoutAQueueGetsOneMoveAfterTheOther() {
+    clients.busy.add(id(4));
+    run(10_000, true);
+    assertEquals(40, offers.size());
+  }
 }
