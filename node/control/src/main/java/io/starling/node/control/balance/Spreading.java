@@ -132,7 +132,7 @@ final class Spreading {
       IntFunction<List<NodeId>> refusedBy,
       long nowNanos) {
     SortedSet<NodeId> toFill = nodesToFill(around, loads, nowNanos);
-    waits = !toFill.isEmpty() && grows(around);
+    waits = toFill.isEmpty() ? underfilled.isFilling() : grows(around);
     if (toFill.isEmpty() || waits) {
       return new TreeMap<>();
     }
@@ -287,7 +287,10 @@ final class Spreading {
     return underfilled.isFilling(node);
   }
 
-  /** Whether some node is to be filled once all segments have their members, or it is warm. */
+  /**
+   * Whether some node is to be filled once all segments have their members, or it is warm or less
+   * busy.
+   */
   boolean waits() {
     return waits;
   }

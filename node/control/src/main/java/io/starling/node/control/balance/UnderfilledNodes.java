@@ -3,9 +3,11 @@ package io.starling.node.control.balance;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects new or returned nodes that should receive segments by count. A node that is busy with few
@@ -13,7 +15,8 @@ import java.util.TreeSet;
  *
  * <pre>
  * (any)   -> FILLING: low load, and under a quarter of its fair share of copies or primary roles
- * FILLING -> RESTING: as busy as the others, no progress for minutes, or filled
+ * FILLING -> RESTING: busier than the others a minute after it first was (it gets nothing while it
+ *                     is), no progress for minutes, or filled
  * FILLING -> (any):   there was nothing to move to it
  * RESTING -> (any):   after five minutes, or when it ails
  * </pre>
@@ -25,6 +28,10 @@ final class UnderfilledNodes {
   private static final double IDLE = 0.2;
 
   private static final double BUSIER_THAN_OTHERS = 1.1;
+
+  /** A new process is busy for a while with compiling, which says nothing about its segments. */
+  private static final Duration BUSY_MAX = Duration.ofMinutes(1);
+
   private static final Duration STANDSTILL_MAX = Duration.ofMinutes(3);
   private static final Duration REST = Duration.ofMinutes(5);
 
@@ -48,9 +55,14 @@ final class UnderfilledNodes {
     }
   }
 
-  private record Filling(Share last, boolean brought, long sinceNanos) {}
+  /**
+   * @param sinceNanos when its share last changed
+   * @param firstBusyNanos when it was first busier than the others, if ever
+   */
+  private record Filling(
+      Share last, boolean brought, long sinceNanos, @Nullable Long firstBusyNanos) {}
 
-  /** Takes what all nodes have now; answers which of them are to be filled. */
+  /** Takes what all nodes have now; answers which of them are to be filled now. */
   SortedSet<NodeId> observe(Map<NodeId, Share> shares, long nowNanos) {
     double mean = shares.values().stream().mapToDouble(Share::utilisation).average().orElse(0);
     filling.keySet().retainAll(shares.keySet());
@@ -61,24 +73,36 @@ final class UnderfilledNodes {
           if (before != null) {
             goOn(node, before, share, mean, nowNanos);
           } else if (isUnderfilled(share, mean) && !restsUntilNanos.containsKey(node)) {
-            filling.put(node, new Filling(share, false, nowNanos));
+            filling.put(node, new Filling(share, false, nowNanos, null));
           }
         });
-    return new TreeSet<>(filling.keySet());
+    SortedSet<NodeId> toFill = new TreeSet<>(filling.keySet());
+    toFill.removeIf(node -> isBusy(Objects.requireNonNull(shares.get(node)), mean));
+    return toFill;
   }
 
   private static boolean isUnderfilled(Share share, double mean) {
     return share.isSmall() && share.utilisation() <= Math.max(IDLE, mean / 2);
   }
 
+  private static boolean isBusy(Share share, double mean) {
+    return share.utilisation() > Math.max(IDLE, BUSIER_THAN_OTHERS * mean);
+  }
+
   private void goOn(NodeId node, Filling before, Share now, double mean, long nowNanos) {
-    boolean busy = now.utilisation() > Math.max(IDLE, BUSIER_THAN_OTHERS * mean);
+    Long firstBusy = before.firstBusyNanos;
+    boolean staysBusy = false;
+    if (isBusy(now, mean)) {
+      firstBusy = Objects.requireNonNullElse(firstBusy, nowNanos);
+      staysBusy = nowNanos - firstBusy >= BUSY_MAX.toNanos();
+    }
     boolean moves = now.copies() != before.last.copies() || now.roles() != before.last.roles();
-    if (busy || (!moves && nowNanos - before.sinceNanos > STANDSTILL_MAX.toNanos())) {
+    if (staysBusy || (!moves && nowNanos - before.sinceNanos > STANDSTILL_MAX.toNanos())) {
       filling.remove(node);
       restsUntilNanos.put(node, nowNanos + REST.toNanos());
-    } else if (moves) {
-      filling.put(node, new Filling(now, true, nowNanos));
+    } else {
+      long since = moves ? nowNanos : before.sinceNanos;
+      filling.put(node, new Filling(now, moves || before.brought, since, firstBusy));
     }
   }
 

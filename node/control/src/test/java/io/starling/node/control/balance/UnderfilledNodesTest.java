@@ -54,9 +54,30 @@ class UnderfilledNodesTest {
   void leavesOffWhenTheNodeIsAsBusyAsTheOthersAndRests() {
     assertEquals(List.of(NEW), observe(0.5, new Share(0, 0, 0)));
     assertEquals(List.of(), observe(0.5, new Share(0.2, 0.2, 0.8)));
+    later(Duration.ofMinutes(1));
+    assertEquals(List.of(), observe(0.5, new Share(0.2, 0.2, 0.8)));
     assertEquals(List.of(), observe(0.5, new Share(0.2, 0.2, 0)));
     later(Duration.ofMinutes(5));
     assertEquals(List.of(NEW), observe(0.5, new Share(0.2, 0.2, 0)));
+  }
+
+  @Test
+  void aNodeThatIsBusyForAWhileGetsTheRestAfterwards() {
+    assertEquals(List.of(NEW), observe(0.5, new Share(0, 0, 0)));
+    assertEquals(List.of(), observe(0.5, new Share(0.9, 0.8, 1)));
+    later(Duration.ofSeconds(59));
+    assertEquals(List.of(), observe(0.5, new Share(0.9, 0.8, 1)));
+    assertEquals(List.of(NEW), observe(0.5, new Share(0.9, 0.8, 0.4)));
+  }
+
+  @Test
+  void aNodeThatIsBusyAgainAndAgainRests() {
+    assertEquals(List.of(NEW), observe(0.5, new Share(0, 0, 0)));
+    assertEquals(List.of(), observe(0.5, new Share(0.5, 0.5, 1)));
+    later(Duration.ofMinutes(1));
+    assertEquals(List.of(NEW), observe(0.5, new Share(0.5, 0.5, 0.4)));
+    assertEquals(List.of(), observe(0.5, new Share(0.6, 0.6, 1)));
+    assertEquals(List.of(), observe(0.5, new Share(0.6, 0.6, 0.4)));
   }
 
   @Test
