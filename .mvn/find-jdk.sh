@@ -14,7 +14,8 @@ java_tested=25
 
 # The JVM ignores a cache that another JDK made, or with other options, and need not log that. It does not check that the
 # processor can run the machine code in a cache (JDK-8388703), so none is stored or used: an image moves between machines.
-cache_options="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -Xlog:aot=off -Xlog:cds=off"
+# A node's -UseTypeSpeculation implies TypeProfileLevel=0, which other commands must then share to use its cache.
+cache_options="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:TypeProfileLevel=0 -Xlog:aot=off -Xlog:cds=off"
 
 say() { printf '%s\n' "$*" >&2; }
 
