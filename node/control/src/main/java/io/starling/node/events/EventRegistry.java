@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -184,7 +185,7 @@ public final class EventRegistry {
 
   /** The occurrences of the events with a matching target, with their learned factors. */
   public List<KnownEvent> of(Predicate<EventTarget> matches, long nowMillis) {
-    TreeMap<Series, SeenEffect> seen = seenEffects();
+    Map<Series, SeenEffect> seen = seenEffects();
     return events.values().stream()
         .filter(each -> !each.removed())
         .filter(each -> matches.test(each.target()))
@@ -197,7 +198,7 @@ public final class EventRegistry {
         .toList();
   }
 
-  private TreeMap<Series, SeenEffect> seenEffects() {
+  private Map<Series, SeenEffect> seenEffects() {
     TreeMap<Series, SeenEffect> seen = new TreeMap<>(Series.ORDER);
     for (PlannedEvent each : events.values()) {
       SeenEffect effect = each.seen();

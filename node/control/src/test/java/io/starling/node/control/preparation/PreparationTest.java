@@ -80,7 +80,7 @@ class PreparationTest {
   void writesNeedCopiesWhichTakeTheirBytesAtTheCopyRate() {
     Preparation plan = prepare(6, 12, 1.2, 0.9);
     assertTrue(plan.copies() >= 6 && plan.busiestAfter() <= 0.75, plan.toString());
-    assertEquals(plan.copies() * 10 * MEGABYTE, plan.bytes());
+    assertEquals(plan.copies() * 10L * MEGABYTE, plan.bytes());
     long deciding = plan.seconds() - 10L * plan.copies();
     assertTrue(deciding >= 6 && deciding <= 18, plan.toString());
     assertEquals(plan.seconds() + 20, plan.noticeSeconds());

@@ -92,7 +92,7 @@ record EventEstimate(
       Cores present = cores.getOrDefault(segment, Cores.NONE);
       Cores expected = projection.project(present, slots.getOrDefault(segment, List.of()));
       if (!expected.equals(present) && reports.containsKey(known.primary())) {
-        List<NodeId> live = known.members().stream().filter(reports::containsKey).toList();
+        List<NodeId> live = known.members().stream().filter(id -> reports.containsKey(id)).toList();
         changed.add(
             new EventSegment(
                 segment,
