@@ -153,7 +153,8 @@ final class SpreadDecisions {
    */
   boolean isBeingFilled(long nowNanos) {
     Long last = selfFilledAtNanos;
-    return last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos();
+    return spreading.isPaused(state.self)
+        || (last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos());
   }
 
   /** Call it also while balancing is suspended, as it is when one of three nodes ails. */

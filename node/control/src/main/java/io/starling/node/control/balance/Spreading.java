@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -57,6 +56,7 @@ final class Spreading {
   /** The segments led by this node that have two copies in one zone. */
   private List<Configuration> crowded = List.of();
 
+  private SortedSet<NodeId> toFill = Collections.emptySortedSet();
   private boolean waits;
 
   Spreading(SpreadSettings settings) {
@@ -131,13 +131,13 @@ final class Spreading {
       ReportedCluster loads,
       IntFunction<List<NodeId>> refusedBy,
       long nowNanos) {
-    SortedSet<NodeId> toFill = nodesToFill(around, loads, nowNanos);
+    toFill = nodesToFill(around, loads, nowNanos);
     waits = toFill.isEmpty() ? underfilled.isFilling() : grows(around);
     if (toFill.isEmpty() || waits) {
       return new TreeMap<>();
     }
     SortedMap<Integer, Configuration> present = around.configurations();
-    SortedMap<Integer, Placement<NodeId>> steps = plan(around, loads, toFill);
+    SortedMap<Integer, Placement<NodeId>> steps = plan(around, loads);
     for (NodeId node : toFill) {
       if (steps.entrySet().stream()
           .anyMatch(step -> brings(step.getValue(), present.get(step.getKey()), node))) {
@@ -164,8 +164,7 @@ final class Spreading {
    * roles yet first gets the copies that come without one. Only when it has those do the others
    * stop waiting for their roles.
    */
-  private SortedMap<Integer, Placement<NodeId>> plan(
-      BalancerInput around, ReportedCluster loads, Set<NodeId> toFill) {
+  private SortedMap<Integer, Placement<NodeId>> plan(BalancerInput around, ReportedCluster loads) {
     SortedMap<Integer, Configuration> present = around.configurations();
     SortedMap<NodeId, Site> sites = sites(around, loads, fillingFirst(around));
     TreeMap<NodeId, Integer> finalRoles = new TreeMap<>();
@@ -285,6 +284,11 @@ final class Spreading {
 
   boolean isFilling(NodeId node) {
     return underfilled.isFilling(node);
+  }
+
+  /** Whether a node is to be filled, but gets nothing while it is busier than the others. */
+  boolean isPaused(NodeId node) {
+    return isFilling(node) && !toFill.contains(node);
   }
 
   /**

@@ -31,6 +31,25 @@ class BalancerSpreadingTest extends BalancerFixture {
   }
 
   @Test
+  void aNodeWhoseFillIsPausedShedsOnlyOnceTheFillHasEnded() {
+    World world = new World(4);
+    for (int segment = 0; segment < 96; segment++) {
+      world.place(segment, 1, 0.001, 2 + segment % 3, 2, 3, 4);
+    }
+    world.place(96, 1, 0.001, 2, 1, 2, 3);
+    decide(world, 5);
+    for (int segment = 0; segment < 10; segment++) {
+      world.place(segment, 2, 0.36, 1, 1, 2, 3);
+    }
+
+    decide(world, 59);
+    assertFalse(balancer.hasPendingMoves());
+
+    decide(world, 10);
+    assertTrue(balancer.hasPendingMoves());
+  }
+
+  @Test
   void rolesSpreadWhenEverySegmentHasItsMembers() {
     World world = new World(3);
     for (int segment = 0; segment < 30; segment++) {
