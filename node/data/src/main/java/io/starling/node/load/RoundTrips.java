@@ -1,6 +1,7 @@
 package io.starling.node.load;
 
 import io.starling.storage.id.NodeId;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,10 +34,16 @@ public final class RoundTrips {
     shortestNanos.remove(peer);
   }
 
-  /** The round trip within which half of the peers answer when nothing queues; 0 without peers. */
+  /**
+   * How long a request is under way when nothing queues: the mean round trip to forward it, and the
+   * median one to reach a majority. 0 without peers.
+   */
   public long distanceNanos() {
     long[] sorted = shortestNanos.values().stream().mapToLong(Long::longValue).sorted().toArray();
-    return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];
+    if (sorted.length == 0) {
+      return 0;
+    }
+    return Arrays.stream(sorted).sum() / sorted.length + sorted[(sorted.length - 1) / 2];
   }
 
   /** A copy. */

@@ -21,6 +21,14 @@ class RoundTripsTest {
   }
 
   @Test
+  void theDistanceCoversRequestsForwardedToAFarPeer() {
+    assertEquals(0, trips.distanceNanos());
+    trips.took(PEER, 1_000);
+    trips.took(new NodeId(0, 2), 61_000);
+    assertEquals(32_000, trips.distanceNanos());
+  }
+
+  @Test
   void areForgottenWithTheConnection() {
     trips.took(PEER, 800);
     trips.forget(PEER);
