@@ -35,15 +35,15 @@ public final class RoundTrips {
   }
 
   /**
-   * How long a request is under way when nothing queues: the mean round trip to forward it, and the
-   * median one to reach a majority. 0 without peers.
+   * The average round trip of a forwarded write when nothing queues; 0 without peers. The write
+   * makes two: the mean one to its primary, and the median one to a majority.
    */
   public long distanceNanos() {
     long[] sorted = shortestNanos.values().stream().mapToLong(Long::longValue).sorted().toArray();
     if (sorted.length == 0) {
       return 0;
     }
-    return Arrays.stream(sorted).sum() / sorted.length + sorted[(sorted.length - 1) / 2];
+    return (Arrays.stream(sorted).sum() / sorted.length + sorted[(sorted.length - 1) / 2]) / 2;
   }
 
   /** A copy. */

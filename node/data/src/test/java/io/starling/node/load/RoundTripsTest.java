@@ -25,7 +25,7 @@ class RoundTripsTest {
     assertEquals(0, trips.distanceNanos());
     trips.took(PEER, 1_000);
     trips.took(new NodeId(0, 2), 61_000);
-    assertEquals(32_000, trips.distanceNanos());
+    assertEquals(32_000, 2 * trips.distanceNanos());
   }
 
   @Test

@@ -28,7 +28,7 @@ final class QueueDetector {
     connectionsHeld = held;
   }
 
-  /** Takes the round trip to a majority of members. A forwarded write makes two. */
+  /** Takes the average round trip to other members. A forwarded write makes two. */
   void setDistance(long roundTripNanos) {
     transitNanos = 2 * roundTripNanos;
   }
