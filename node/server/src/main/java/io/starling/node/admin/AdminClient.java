@@ -151,6 +151,8 @@ public final class AdminClient {
       connection.setConnectTimeout(Math.toIntExact(CONNECT_TIME_MAX.toMillis()));
       connection.setReadTimeout(Math.toIntExact(ANSWER_TIME_MAX.toMillis()));
       connection.setInstanceFollowRedirects(false);
+      // An idle connection would hold one of the few that the port accepts.
+      connection.setRequestProperty("Connection", "close");
       return connection;
     } catch (URISyntaxException e) {
       throw new IOException(address + " is not a valid address", e);
