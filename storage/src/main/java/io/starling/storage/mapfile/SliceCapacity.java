@@ -129,28 +129,37 @@ final class SliceCapacity {
     return first;
   }
 
+  /** The first fit from a chunk on, searched a word at a time. */
   private int find(long bits, int from, long firstMax, int chunks) {
     long last = Math.min(geometry.chunks() - chunks, firstMax);
+    long skipped = ~(-1L << from);
     int first = from;
-    while (first <= last) {
-      int taken = lastTaken(bits, first, first + chunks);
-      if (taken == NONE) {
+    for (int start = from & -Long.SIZE; first <= last; start += Long.SIZE, skipped = 0) {
+      long taken = MEMORY.readLong(bits + (start >>> 3)) | skipped;
+      if (taken == -1) {
+        first = start + Long.SIZE;
+      } else if (start + Long.numberOfTrailingZeros(taken) - first >= chunks) {
         return first;
+      } else if (taken != 0) {
+        long fits = Long.bitCount(~taken) >= chunks ? runStarts(~taken, chunks) : 0;
+        if (fits != 0) {
+          first = start + Long.numberOfTrailingZeros(fits);
+          return first <= last ? first : NONE;
+        }
+        first = start + Long.SIZE - Long.numberOfLeadingZeros(taken);
       }
-      first = taken + 1;
     }
     return NONE;
   }
 
-  /** The last chunk of a range that is taken. */
-  private static int lastTaken(long bits, int from, int to) {
-    for (int word = (to - 1) >>> 6; word >= from >>> 6; word--) {
-      long taken = MEMORY.readLong(bits + (long) word * Long.BYTES) & mask(word, from, to);
-      if (taken != 0) {
-        return (word << 6) + Long.SIZE - 1 - Long.numberOfLeadingZeros(taken);
-      }
+  /** The bits at which so many set bits in a row begin. */
+  private static long runStarts(long word, int length) {
+    long starts = word;
+    int covered = 1;
+    for (; 2 * covered < length && starts != 0; covered *= 2) {
+      starts &= starts >>> covered;
     }
-    return NONE;
+    return starts & (starts >>> (length - covered));
   }
 
   private static void mark(long bits, int from, int to) {
