@@ -11,8 +11,6 @@ import java.util.TreeSet;
 
 /** What the controller knows of the clients, for its moves. */
 final class ClientView implements Clients {
-  /** Commands a second of all nodes below which nobody is disturbed. */
-  private static final double COMMANDS_MIN = 20;
 
   /** Clients that wait this long send little because of it, and still count as present. */
   private static final double SLOW_MILLIS = 50;

@@ -2,6 +2,7 @@ package io.starling.node.control.balance;
 
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
+import io.starling.node.control.migration.Clients;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +32,6 @@ final class WarmUp {
 
   /** A node that gets no copies, because it is full, may still lead those that it has. */
   private static final Duration COLD_MAX = Duration.ofMinutes(1);
-
-  /** Commands a second of all nodes below which nobody is disturbed. */
-  private static final double COMMANDS_MIN = 20;
 
   /** Of no incarnation. */
   private static final Runner AILED = new Runner(Long.MIN_VALUE, 0, /* cold= */ true);
@@ -73,7 +71,7 @@ final class WarmUp {
     fairShare = (double) roles / Math.max(1, statuses.size());
     asked =
         statuses.stream().mapToDouble(status -> status.report().operationsPerSecond()).sum()
-            >= COMMANDS_MIN;
+            >= Clients.COMMANDS_MIN;
     for (NodeStatus status : statuses) {
       long incarnation = status.stamp().incarnation();
       Runner before = runners.get(status.nodeId());

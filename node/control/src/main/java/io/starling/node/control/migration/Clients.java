@@ -4,6 +4,8 @@ import io.starling.storage.id.NodeId;
 
 /** What a {@link Mover} asks about the clients, to which its moves yield. */
 public interface Clients {
+  /** Commands a second of all nodes below which nobody is disturbed. */
+  double COMMANDS_MIN = 20;
 
   /** Whether the cluster serves anybody who would notice a delay. */
   boolean arePresent();
