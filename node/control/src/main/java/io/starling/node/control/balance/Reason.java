@@ -60,6 +60,14 @@ public record Reason(Kind kind, String sentence) {
                 Math.round(100 * risk.probability())));
   }
 
+  /** Describes a surge that a node shares although it is forecast to stay below its threshold. */
+  static Reason ofSurge(NodeId node, double utilisation, Duration horizon) {
+    return new Reason(
+        Kind.FORECAST,
+        "CPU load on node %s is forecast to jump to %s within %s, which is more than its share."
+            .formatted(node, percent(utilisation), time(horizon)));
+  }
+
   /** Describes why a node evens out its load. */
   static Reason of(NodeId node, Trigger trigger) {
     String subject = name(trigger.resource()) + " on node " + node;

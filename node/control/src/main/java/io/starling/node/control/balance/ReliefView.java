@@ -31,6 +31,7 @@ final class ReliefView implements MoveFilter<NodeId> {
   private final List<NodeView<NodeId>> nodes = new ArrayList<>();
   private final List<SegmentView<NodeId>> segments = new ArrayList<>();
   private final TreeMap<NodeId, Double> bearable = new TreeMap<>();
+  private boolean passesRoles = true;
 
   /**
    * @param pressing whether a saturation has lasted. It then counts more than the even spread of a
@@ -95,8 +96,17 @@ final class ReliefView implements MoveFilter<NodeId> {
             copies);
   }
 
+  /** The same without passing any role. */
+  Decision<NodeId> decideCopies() {
+    passesRoles = false;
+    return decide(/* copies= */ true);
+  }
+
   @Override
   public @Nullable Verdict against(Move<NodeId> move) {
+    if (!passesRoles && move instanceof Move.PassRole) {
+      return Verdict.DEFERRED;
+    }
     ProjectedCluster cluster = allowed.cluster();
     if (cluster.isMoving(move.segment()) && !cluster.isOnlyFilling(move.segment())) {
       return Verdict.ALREADY_MOVING;

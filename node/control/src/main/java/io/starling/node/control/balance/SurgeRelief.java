@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shares a surge evenly with other nodes before it comes. A surge is a forecast jump of this node's
  * CPU load that risks overload, whether it was announced or learned. Its size is too uncertain to
- * shed only down to the threshold.
+ * shed only down to the threshold, so it remains a surge until the jump has left the forecast.
  *
  * <p>The same surge may be in the forecasts of all nodes, but their reports arrive later. So it
  * must have been steady for as long as gossip takes.
@@ -33,6 +33,18 @@ final class SurgeRelief {
 
   /** A target must end below this share of the source's load, since forecasts are rough. */
   private static final double TARGET_MAX = 0.7;
+
+  /** The same for a single copy, which ends the sharing where a whole step would overshoot. */
+  private static final double LAST_TARGET_MAX = 0.9;
+
+  /**
+   * A rise may cost this many times its forecast. Its price is learned mostly from the highest
+   * loads, whose requests come in the largest batches.
+   */
+  private static final double PRICE_MARGIN = 1.25;
+
+  /** Of a node's forecast. A surge of smaller segments, or of backups, needs the overload rule. */
+  private static final double PART_MIN = 0.05;
 
   /** The busy share of a loop that has room. */
   private static final double CALM = 0.6;
@@ -65,6 +77,9 @@ final class SurgeRelief {
   private final BalancerState state;
   private final Reliefs reliefs;
   private boolean expected;
+  private boolean needsCopies;
+  private boolean leadsLargePart;
+  private boolean risksOtherResource;
   private long waitingSinceNanos;
   private long steadySinceNanos;
   private double steadyUtilisation;
@@ -80,10 +95,20 @@ final class SurgeRelief {
     long nowNanos = cluster.reported.nowNanos;
     List<OverloadRisk> risks = risks(cluster);
     double highest = 0;
+    boolean overloads = false;
+    leadsLargePart = false;
+    risksOtherResource = false;
     for (int moment = 1; moment < risks.size(); moment++) {
-      highest =
-          Math.max(highest, isSurge(cluster, risks, moment) ? risks.get(moment).utilisation() : 0);
+      OverloadRisk risk = risks.get(moment);
+      risksOtherResource |=
+          risk.resource() != Resource.CPU && risk.triggers(state.policy.confidence());
+      if (isSurge(cluster, risks, moment)) {
+        highest = Math.max(highest, utilisation(cluster, moment));
+        overloads |= mayOverload(cluster, moment);
+        leadsLargePart |= leadsLargePart(cluster, moment);
+      }
     }
+    needsCopies = overloads || (needsCopies && highest > 0);
     // After an overload, the level that events multiply takes some seconds to fall.
     boolean waits = expected && !state.needsRelief(cluster.report(state.self));
     waitingSinceNanos = waits ? waitingSinceNanos : nowNanos;
@@ -105,20 +130,53 @@ final class SurgeRelief {
   }
 
   private boolean isSurge(ProjectedCluster cluster, List<OverloadRisk> risks, int moment) {
-    Outlook own = cluster.ofNode(state.self);
-    double present = Math.max(own.mean(0, 0), cluster.report(state.self).movable().cpu());
-    return risks.get(moment).resource() == Resource.CPU
-        && risks.get(moment).triggers(state.policy.confidence())
-        && own.mean(moment, 0) - present >= RISE_MIN * cluster.ownCapacity().cpu();
+    return rise(cluster, moment) >= RISE_MIN
+        && (expected || mayOverload(cluster, moment) || triggers(risks.get(moment)));
+  }
+
+  private boolean triggers(OverloadRisk risk) {
+    return risk.resource() == Resource.CPU && risk.triggers(state.policy.confidence());
+  }
+
+  private boolean mayOverload(ProjectedCluster cluster, int moment) {
+    return utilisation(cluster, moment) + (PRICE_MARGIN - 1) * rise(cluster, moment)
+        > state.policy.nodeThreshold();
+  }
+
+  private double utilisation(ProjectedCluster cluster, int moment) {
+    double capacity = cluster.ownCapacity().cpu();
+    return capacity > 0 && state.policy.balanceOn().counts(Resource.CPU)
+        ? cluster.ofNode(state.self).mean(moment, 0) / capacity
+        : 0;
+  }
+
+  private double rise(ProjectedCluster cluster, int moment) {
+    double reported = cluster.report(state.self).movable().cpu();
+    return utilisation(cluster, moment)
+        - Math.max(utilisation(cluster, 0), reported / cluster.ownCapacity().cpu());
   }
 
   /**
    * Whether the overload rule should leave the forecast alone. It would anticipate the even spread,
    * trade present load for an excess that no placement avoids, or act on prices that are falling.
+   * And it compares the nodes each at its own prices, which would undo a finished spread.
    */
   boolean ownsForecast(ProjectedCluster cluster) {
-    return (expected && (steadyUtilisation > 1 || !isSteady(cluster)))
+    return (expected
+            && !risksOtherResource
+            && (leadsLargePart || steadyUtilisation > 1 || !isSteady(cluster)))
         || state.outlook.hasRiseBegunWithin(PRICE_LAG);
+  }
+
+  private boolean leadsLargePart(ProjectedCluster cluster, int moment) {
+    double cores = PART_MIN * cluster.ofNode(state.self).mean(moment, 0);
+    return cluster.input().own().segments().stream()
+        .filter(SegmentLoad::primary)
+        .map(SegmentLoad::segment)
+        .anyMatch(
+            segment ->
+                rises(segment, moment)
+                    && state.outlook.of(segment, /* asBackup= */ false).mean(moment, 0) >= cores);
   }
 
   /**
@@ -154,15 +212,18 @@ final class SurgeRelief {
     }
     List<OverloadRisk> risks = risks(cluster);
     for (int moment = 1; moment < risks.size(); moment++) {
-      OverloadRisk risk = risks.get(moment);
       if (isSurge(cluster, risks, moment)) {
         boolean copies =
-            risk.utilisation() > risk.threshold()
+            needsCopies
                 && !isBeginning()
                 && beginsBy(cluster, moment, momentOfCopies(cluster, moment))
                 && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)
                 && !isAnyReliefRecent(cluster);
-        Decision<NodeId> even = view(allowed, moment, risk).decide(copies);
+        Decision<NodeId> step = view(allowed, moment, /* single= */ false).decide(copies);
+        Decision<NodeId> even =
+            step.moves().isEmpty() && copies && cluster.moves().isEmpty()
+                ? view(allowed, moment, /* single= */ true).decideCopies()
+                : step;
         Decision<NodeId> early =
             new Decision<>(
                 /* over= */ false,
@@ -176,9 +237,13 @@ final class SurgeRelief {
                 .overload()
                 .review(cluster.overloadView(), cluster, early, /* optional= */ false);
         if (!harmless.moves().isEmpty()) {
+          OverloadRisk risk = risks.get(moment);
+          Reason reason =
+              triggers(risk)
+                  ? Reason.of(state.self, risk)
+                  : Reason.ofSurge(state.self, utilisation(cluster, moment), risk.horizon());
           return Optional.of(
-              new LoadDecisions.Choice(
-                  Priority.SATURATION, harmless, Reason.of(state.self, risk), Resource.CPU));
+              new LoadDecisions.Choice(Priority.SATURATION, harmless, reason, Resource.CPU));
         }
       }
     }
@@ -228,24 +293,32 @@ final class SurgeRelief {
                 .anyMatch(latest -> latest.equals(LatestLoad.NONE) || latest.busy() > CALM));
   }
 
-  private ReliefView view(MoveConstraints allowed, int moment, OverloadRisk risk) {
+  /**
+   * @param single whether the view is for one copy, and not for a step of all nodes that expect as
+   *     much
+   */
+  private ReliefView view(MoveConstraints allowed, int moment, boolean single) {
     ProjectedCluster cluster = allowed.cluster();
     ReliefView view = new ReliefView(state, allowed, /* pressing= */ false);
+    double own = utilisation(cluster, moment);
     long rivals =
         view.smoothed().nodes().stream()
             .filter(
                 node ->
                     cluster.forecastCores(node.id(), moment)
-                        >= (1 - STEADY) * risk.utilisation() * node.capacity().cpu())
+                        >= (1 - STEADY) * own * node.capacity().cpu())
             .count();
+    // Any copy takes this node below the first of the two.
+    double ownMax = single ? 0.999 * own : 0;
+    double peerMax = (single ? LAST_TARGET_MAX : TARGET_MAX) * own;
     for (NodeView<NodeId> node : view.smoothed().nodes()) {
       boolean busy = isStillOverloaded(cluster.report(node.id()));
       view.add(
           node,
           cluster.forecastCores(node.id(), moment),
           node.capacity().cpu(),
-          busy || node.id().equals(state.self) ? 0 : TARGET_MAX * risk.utilisation(),
-          rivals);
+          node.id().equals(state.self) ? ownMax : busy ? 0 : peerMax,
+          single ? 1 : rivals);
     }
     for (SegmentView<NodeId> segment : view.smoothed().segments()) {
       Outlook load = state.outlook.of(segment.segment(), /* asBackup= */ false);

@@ -64,6 +64,16 @@ class BalancerDiskIoTest extends BalancerFixture {
   }
 
   @Test
+  void anEvenSurgeOfCpuLoadHidesNoForecastOfWrites() {
+    for (int node = 0; node < 4; node++) {
+      int segment = 4 * WRITTEN + node;
+      world.place(segment, 1, 0, 1 + node, 1 + node, 1 + (node + 1) % 4, 1 + (node + 2) % 4);
+      world.coresAhead.put(segment, 2.7);
+    }
+    movesCopiesBeforeForecastWrites();
+  }
+
+  @Test
   void leavesLightWritesAlone() {
     utilisation(0.05, 0.05);
     assertEquals(0, moves());

@@ -22,6 +22,19 @@ final class SurgeReliefTest extends BalancerFixture {
     return world;
   }
 
+  /** Gives the further nodes a share of quiet segments, so that they are not filled. */
+  private static World withSpareNodes(World world) {
+    int segment = 18;
+    for (int spare = 4; spare <= world.nodes.size(); spare++) {
+      for (int end = segment + 24; segment < end; segment++) {
+        int other = 1 + segment % 3;
+        world.place(
+            segment, 1, 0.005, segment % 2 == 0 ? spare : other, spare, other, 1 + other % 3);
+      }
+    }
+    return world;
+  }
+
   private Set<Integer> leaving(World world) {
     return pending(world, MoveKind.BALANCE).keySet();
   }
@@ -44,20 +57,26 @@ final class SurgeReliefTest extends BalancerFixture {
     assertNotEquals(Set.of(), leaving(world));
   }
 
+  /** Four cores have a threshold of three, and a forecast of 2.6 may be a quarter too low. */
+  @ParameterizedTest
+  @CsvSource({"2.0, 6", "2.6, 2", "3.2, 2"})
+  void aSurgeIsSharedEvenlyAndNotOnlyDownToTheThreshold(double cores, int kept) {
+    World world = withSpareNodes(evenSurge(5, cores));
+    for (int second = 0; second < 120; second++) {
+      decide(world);
+      pending(world, MoveKind.BALANCE).forEach((segment, move) -> comesTrue(world, segment, move));
+    }
+    assertEquals(
+        kept,
+        world.configurations.headMap(18).values().stream()
+            .filter(each -> each.primary().equals(id(1)))
+            .count());
+  }
+
   @ParameterizedTest
   @CsvSource({"3.6, 120, true", "3.6, 10, false", "4.8, 10, false"})
   void noCopyStartsShortlyBeforeAnEvent(double cores, int secondsAhead, boolean copies) {
-    World world = evenSurge(4, cores);
-    for (int segment = 18; segment < 42; segment++) {
-      world.place(
-          segment,
-          1,
-          0.005,
-          segment % 2 == 0 ? 4 : 1 + segment % 3,
-          4,
-          1 + segment % 3,
-          1 + (segment + 1) % 3);
-    }
+    World world = withSpareNodes(evenSurge(4, cores));
     balancer.outlook().setUntilEvent(Duration.ofSeconds(secondsAhead));
     decide(world, 20);
     assertEquals(copies, leaving(world).stream().anyMatch(segment -> segment < 18));
