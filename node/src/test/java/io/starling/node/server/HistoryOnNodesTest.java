@@ -10,12 +10,14 @@ import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.HistoryReport;
 import io.starling.node.admin.ScaleReport;
 import io.starling.node.admin.StatusReport;
+import io.starling.node.cli.forecast.HistoryCommand;
 import io.starling.node.cli.forecast.LoggedLoad;
 import io.starling.node.scaling.RequestRates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 import redis.clients.jedis.Jedis;
 
 /** What real nodes remember of load. */
@@ -105,6 +108,32 @@ class HistoryOnNodesTest {
     HistoryReport told = HistoryReport.read(client.act("history", HOURS, null));
     assertEquals("reads/s", told.series().get(0).name());
     assertEquals(1, Objects.requireNonNull(told.series().get(0).values().get(10)), 0.01);
+  }
+
+  @Test
+  void backupsKnowAnImportedLogAtOnce() throws Exception {
+    StringBuilder log = new StringBuilder("time,key,count\n");
+    for (int hoursAgo = 100; hoursAgo > 0; hoursAgo--) {
+      // The key is in slot 0.
+      log.append(Instant.now().minusSeconds(3_600L * hoursAgo)).append(",06S,3600\n");
+    }
+    Path file = Files.writeString(data.resolve("log.csv"), log);
+    try (RealNode first = RealNode.found(data.resolve("1"), Map.of());
+        RealNode second = first.join(data.resolve("2"), Map.of());
+        RealNode third = first.join(data.resolve("3"), Map.of())) {
+      RealNode.await(
+          "segment 0 has three copies",
+          () -> new AdminClient(first.admin()).status(true).segments().getFirst().members(),
+          members -> members.size() == 3);
+      CommandLine history =
+          new CommandLine(new HistoryCommand()).setCaseInsensitiveEnumValuesAllowed(true);
+      assertEquals(0, history.execute("import", "--admin=" + first.admin(), file.toString()));
+      for (RealNode node : List.of(first, second, third)) {
+        String told = new AdminClient(node.admin()).act("history", HOURS, null);
+        Double reads = HistoryReport.read(told).series().getFirst().values().get(10);
+        assertEquals(1, Objects.requireNonNull(reads), 0.01);
+      }
+    }
   }
 
   @Test

@@ -19,9 +19,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -162,37 +165,53 @@ final class HistoryImportCommand implements Callable<Integer> {
     return left;
   }
 
+  /**
+   * Backups get the history too, because they forecast their own part of the load. One that misses
+   * it asks its primary within ten minutes.
+   */
   private boolean tell(StatusReport cluster, LoggedLoad load, PrintWriter out)
       throws CommandFailedException {
-    TreeMap<Integer, HostAndPort> primaries = new TreeMap<>();
+    TreeMap<Integer, NodeReport> primaries = new TreeMap<>();
     for (SegmentReport segment : cluster.segments()) {
-      primaries.put(
-          segment.segment(), OneCluster.adminOf(OneCluster.node(cluster, segment.primary())));
+      primaries.put(segment.segment(), OneCluster.node(cluster, segment.primary()));
     }
+    List<NodeReport> answering = new ArrayList<>(cluster.nodes());
     int told = 0;
     String why = "";
-    for (int segment : load.segments()) {
-      HostAndPort primary = primaries.get(segment);
-      try {
-        if (primary == null) {
-          throw new IOException("segment " + segment + " has no primary");
+    for (SegmentReport segment : cluster.segments()) {
+      if (!load.segments().contains(segment.segment())) {
+        continue;
+      }
+      byte[] history = load.history(segment.segment());
+      NodeReport primary = Objects.requireNonNull(primaries.get(segment.segment()));
+      Optional<String> failure = send(primary, segment, history);
+      told += failure.isEmpty() ? 1 : 0;
+      why = failure.map(text -> "; last failure: " + text).orElse(why);
+      for (NodeReport node : List.copyOf(answering)) {
+        boolean isBackup = !node.equals(primary) && segment.members().contains(node.id());
+        if (isBackup && send(node, segment, history).isPresent()) {
+          answering.remove(node);
         }
-        String history = Base64.getEncoder().encodeToString(load.history(segment));
-        String unused =
-            admin
-                .client()
-                .at(primary)
-                .act(
-                    "history-import",
-                    Map.of("segment", Integer.toString(segment), "history", history),
-                    secret.text());
-        told++;
-      } catch (IOException e) {
-        why = "; last failure: " + primary + ": " + e.getMessage();
       }
     }
     out.printf("history imported for %d of %d segments%s%n", told, load.segments().size(), why);
     return told == load.segments().size();
+  }
+
+  /** Returns the failure, if any. */
+  private Optional<String> send(NodeReport node, SegmentReport segment, byte[] history)
+      throws CommandFailedException {
+    HostAndPort address = OneCluster.adminOf(node);
+    Map<String, String> parameters =
+        Map.of(
+            "segment", Integer.toString(segment.segment()),
+            "history", Base64.getEncoder().encodeToString(history));
+    try {
+      String unused = admin.client().at(address).act("history-import", parameters, secret.text());
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(address + ": " + e.getMessage());
+    }
   }
 
   /** A node that misses the totals, as one of an earlier release does, later asks a peer. */
