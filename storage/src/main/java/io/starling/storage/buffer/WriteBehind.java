@@ -113,6 +113,7 @@ public final class WriteBehind {
   private final TreeMap<Integer, BufferedStore> stores = new TreeMap<>();
   private final Deque<BufferedStore> draining = new ArrayDeque<>();
   private final Drain.Scratch forDrains = new Drain.Scratch();
+  private final DrainPace pace = new DrainPace();
   private final WriteScratch scratch = new WriteScratch();
   private final PageCache pages = new PageCache();
   private final Lookup lookup = new Lookup();
@@ -294,7 +295,7 @@ public final class WriteBehind {
       return;
     }
     if (disk.syncedPosition() >= sealedPosition) {
-      if (drainStep()) {
+      if (pacedStep()) {
         stepLater();
       }
     } else if (!awaitsSync && isUrgent()) {
@@ -346,12 +347,25 @@ public final class WriteBehind {
         draining.add(store);
       }
     }
+    pace.beginRound(allowance.share() > 0 ? sealedBytes : 0, disk.nanoTime());
   }
 
-  /** Returns false if the rest has to wait for the disk. */
-  private boolean drainStep() {
-    long left = isRelaxed() ? SHORT_STEP_BYTES : STEP_BYTES;
-    long endNanos = disk.nanoTime() + STEP_NANOS_MAX;
+  /** Returns false if the rest has to wait for the disk, or for its share of the time. */
+  private boolean pacedStep() {
+    long beganNanos = disk.nanoTime();
+    double fullness = hurried || isRoundFull() ? 1 : 2.0 * (double) excess / (double) delayAt;
+    double share = pace.share(fullness, beganNanos);
+    if (share < 1 && !pace.allowsStep(share, beganNanos)) {
+      return false;
+    }
+    boolean more = drainStep(share < 1 || isRelaxed() ? SHORT_STEP_BYTES : STEP_BYTES, beganNanos);
+    pace.spent(disk.nanoTime() - beganNanos);
+    return more;
+  }
+
+  private boolean drainStep(long bytes, long beganNanos) {
+    long left = bytes;
+    long endNanos = beganNanos + STEP_NANOS_MAX;
     while (left > 0 && !draining.isEmpty()) {
       if (!draining.element().hasBegunDraining() && disk.isBehind()) {
         return false;

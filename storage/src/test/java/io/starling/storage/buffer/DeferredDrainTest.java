@@ -105,6 +105,33 @@ final class DeferredDrainTest implements WriteBehind.Disk {
     assertTrue(replayedStores > 1_000, "the maps lagged " + replayedStores + " times");
   }
 
+  /** A round that is late takes all the time that it needs. */
+  @ParameterizedTest
+  @ValueSource(longs = {100_000, 500_000})
+  void aLargeDrainLeavesMostTimeToRequestsAndEndsInTime(long nanosPerPage) {
+    allowance = new BufferAllowance(100, 100);
+    load(0);
+    for (int number = 0; number < 16_000; number++) {
+      put(number * SEGMENTS, 1_000);
+    }
+    synced = journal.size();
+    nanos += 1_000_000_000;
+    pageReadNanos = nanosPerPage;
+    long began = waitedNanos;
+    long busy = 0;
+    for (int tick = 1; buffer.appliedPosition() < journal.size(); tick++) {
+      long before = waitedNanos;
+      buffer.tick(nanos += 10_000_000);
+      while (!tasks.isEmpty()) {
+        tasks.remove().run();
+      }
+      busy += waitedNanos - before;
+      waitedNanos += 10_000_000;
+      assertTrue(tick > 20 || busy < 30_000_000, busy + " ns in " + tick + " ticks");
+      assertTrue(waitedNanos - began < 12_000_000_000L);
+    }
+  }
+
   @Test
   void aStepEndsEarlyWhenPagesAreSlowToCome() {
     allowance = BufferAllowance.NONE;
