@@ -27,6 +27,8 @@ final class BufferedChanges {
   final long fromPosition;
 
   private final RecordCopy probe;
+  private long placedChanges;
+  private long lowestPlace = Long.MAX_VALUE;
 
   /**
    * @param probe that of the buffer
@@ -41,6 +43,25 @@ final class BufferedChanges {
   /** The same changes, now with some whose records begin at an earlier position. */
   BufferedChanges reachingBackTo(long position) {
     return new BufferedChanges(buffer, probe, clears, Math.min(position, fromPosition));
+  }
+
+  /** Buffers a change, and returns the growth in bytes. */
+  long put(EntryRecord record, long place) {
+    if (place != Lookup.NO_PLACE && place != REMOVAL) {
+      placedChanges++;
+      lowestPlace = Math.min(lowestPlace, place);
+    }
+    return buffer.put(record, place);
+  }
+
+  /** At most so many entries are rewritten where they lie in the map. */
+  long overwrites() {
+    return Math.min(placedChanges, buffer.count());
+  }
+
+  /** Of those entries, if there are any. */
+  long lowestPlace() {
+    return lowestPlace;
   }
 
   boolean has(Key key) {

@@ -268,7 +268,7 @@ final class BufferedStore implements SegmentStore {
 
   private void buffer(EntryRecord record, long place) {
     BufferedChanges layer = open == null ? openLayer(/* clears= */ false) : open;
-    owner.buffered(layer.buffer.put(record, place));
+    owner.buffered(layer.put(record, place));
   }
 
   /** Replaces the open changes, if there are any. */
@@ -416,7 +416,9 @@ final class BufferedStore implements SegmentStore {
     if (open == null) {
       return false;
     }
-    sealed = new Drain(open, map, owner.disk(), position, makesRoom && outgrowsMap());
+    sealed =
+        new Drain(
+            open, map, owner.disk(), position, makesRoom && outgrowsMap(), !owner.isStopped());
     lastCount = open.buffer.count();
     open = null;
     room.reset();

@@ -18,6 +18,15 @@ final class Drain {
   /** What one change dirties, on average: the kernel writes whole folios. */
   private static final long BYTES_PER_CHANGE = 16 << 10;
 
+  /**
+   * A map of this size is first readied for writing, if overwrites will change nearly all of its
+   * pages. Otherwise the first tenth of the changes would take nearly all of the page faults.
+   */
+  private static final long PREPARED_BYTES_MIN = 8 << 20;
+
+  /** What a step of that counts for. */
+  private static final int PREPARATION_BYTES = 32 << 10;
+
   /** What the drains of one loop reuse. */
   record Scratch(EntryBuffer.Group group, Prefetch prefetch, RecordCopy copy) {
     Scratch() {
@@ -34,19 +43,23 @@ final class Drain {
   private final long touchedBytes;
   private final boolean makesRoom;
   private boolean clearDue;
+  private boolean preparing;
+  private int preparedSteps;
   private boolean begun;
   private boolean refused;
 
   /**
    * @param position of the journal, after the last record of these changes
    * @param makesRoom whether a map that is nearly full afterwards should grow
+   * @param mayPrepare false at a stop, which readies the maps itself
    */
   Drain(
       BufferedChanges changes,
       SegmentStore map,
       WriteBehind.Disk disk,
       long position,
-      boolean makesRoom) {
+      boolean makesRoom,
+      boolean mayPrepare) {
     this.changes = changes;
     this.map = map;
     this.disk = disk;
@@ -54,6 +67,11 @@ final class Drain {
     this.touchedBytes = touchedBytes(changes.buffer);
     this.makesRoom = makesRoom;
     this.clearDue = changes.clears;
+    this.preparing =
+        mayPrepare
+            && !clearDue
+            && map.usedBytes() >= PREPARED_BYTES_MIN
+            && BYTES_PER_CHANGE * changes.overwrites() >= 2 * map.usedBytes();
   }
 
   /** The pages that changes dirty if no two of them share one, in bytes. */
@@ -93,6 +111,10 @@ final class Drain {
     if (map.catchUp()) {
       return WriteBehind.STEP_BYTES;
     }
+    if (preparing && map.expectWrites(touchedBytes, changes.lowestPlace(), preparedSteps++)) {
+      return PREPARATION_BYTES;
+    }
+    preparing = false;
     long resizes = map.resizeCount();
     long usedBefore = map.usedBytes();
     long work = writeGroup(scratch, noRoom);

@@ -426,6 +426,10 @@ public final class WriteBehind {
     return allowance.share() > 0 && excess < syncAt;
   }
 
+  boolean isStopped() {
+    return stopped;
+  }
+
   void requireRoom() {
     if (stopped) {
       throw new StoreUnavailableException("the node is stopping");

@@ -168,10 +168,8 @@ public final class ChronicleSegmentStore implements SegmentStore {
   }
 
   @Override
-  public void expectWrites(long touchedBytes) {
-    if (isUsable()) {
-      entries.expectWrites(touchedBytes);
-    }
+  public boolean expectWrites(long touchedBytes, long fromPlace, int step) {
+    return isUsable() && entries.expectWrites(touchedBytes, fromPlace, step);
   }
 
   /** Finds the record of a key and reads its head. */

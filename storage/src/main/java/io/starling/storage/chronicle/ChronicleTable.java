@@ -406,14 +406,14 @@ final class ChronicleTable {
     return isLarge(table) ? FULL_AT : SMALL_FULL_AT;
   }
 
-  /** Maps the file for writing if a good part of it will be written anyway. */
-  void expectWrites(long touchedBytes) {
+  /** Maps a slice for writing if a good part of the file will be written anyway. */
+  boolean expectWrites(long touchedBytes, long fromPlace, int slice) {
+    int fromChunk = fromPlace >>> Integer.SIZE == generation ? (int) fromPlace : 0;
     long fileBytes = table.shape().fileBytes();
-    if (touchedBytes >= fileBytes / MAPPED_FOR_WRITING_FROM_PART
+    return touchedBytes >= fileBytes / MAPPED_FOR_WRITING_FROM_PART
         && !space.isMemoryScarce()
-        && DiskSpace.of(files.directory(), AMPLE_FREE_BYTES).hasRoomFor(fileBytes)) {
-      table.mapForWriting();
-    }
+        && (slice > 0 || DiskSpace.of(files.directory(), AMPLE_FREE_BYTES).hasRoomFor(fileBytes))
+        && table.mapForWriting(slice, fromChunk);
   }
 
   /** Starts to grow if little more {@link #fits}. */

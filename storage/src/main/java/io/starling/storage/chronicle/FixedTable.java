@@ -115,8 +115,8 @@ final class FixedTable {
     return readAhead;
   }
 
-  void mapForWriting() {
-    WritablePages.mapAll((VanillaChronicleMap<?, ?, ?>) map);
+  boolean mapForWriting(int slice, int fromChunk) {
+    return WritablePages.mapSlice((VanillaChronicleMap<?, ?, ?>) map, slice, fromChunk);
   }
 
   /** The entry of a key, until the table changes; null if there is none. */

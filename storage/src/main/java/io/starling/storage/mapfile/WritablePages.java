@@ -17,19 +17,38 @@ public final class WritablePages {
 
   private WritablePages() {}
 
-  /** Maps all pages for writing. That changes no byte, but the disk will write the whole file. */
-  public static void mapAll(VanillaChronicleHash<?, ?, ?, ?> map) {
-    if (!OS.isLinux()) {
-      return;
-    }
+  /**
+   * Maps a slice for writing, up to its last entry. That changes no byte, but the disk will write
+   * all of it.
+   *
+   * @param fromChunk the first to map; 0 includes the index
+   * @return false if there is no such slice, or the system cannot do it
+   */
+  public static boolean mapSlice(VanillaChronicleHash<?, ?, ?, ?> map, int slice, int fromChunk) {
     MapGeometry geometry = MapGeometry.of(map);
-    long length = geometry.sliceOffset(geometry.slices());
-    try {
-      // The mapping is shared, so this drops only its page table; the page cache keeps all changes.
-      int unused = PosixAPI.posix().madvise(map.bsAddress(), length, MAdviseFlag.MADV_DONTNEED);
-      unused = PosixAPI.posix().madvise(map.bsAddress(), length, MADV_POPULATE_WRITE);
-    } catch (RuntimeException | LinkageError noNativeCalls) {
-      // The writes fault as usual, which is only slower.
+    if (!OS.isLinux() || slice >= geometry.slices()) {
+      return false;
     }
+    long address = map.bsAddress() + geometry.sliceOffset(slice);
+    long start =
+        (address + (fromChunk == 0 ? 0 : geometry.chunkOffset(fromChunk))) & -OS.pageSize();
+    try {
+      long length = Math.max(0, address + usedLength(geometry, address) - start);
+      // The mapping is shared, so this drops only its page table; the page cache keeps all changes.
+      int unused = PosixAPI.posix().madvise(start, length, MAdviseFlag.MADV_DONTNEED);
+      return PosixAPI.posix().madvise(start, length, MADV_POPULATE_WRITE) == 0;
+    } catch (RuntimeException | LinkageError | InternalError noNativeCallsOrFileFailed) {
+      // The writes fault as usual, which is only slower, and meet a failed file again.
+      return false;
+    }
+  }
+
+  private static int usedLength(MapGeometry geometry, long sliceAddress) {
+    long freeList = sliceAddress + geometry.freeListOffset();
+    int words = Math.ceilDiv(geometry.chunks(), Long.SIZE);
+    while (words > 0 && OS.memory().readLong(freeList + (words - 1L) * Long.BYTES) == 0) {
+      words--;
+    }
+    return geometry.chunkOffset(Math.min(geometry.chunks(), words * Long.SIZE));
   }
 }

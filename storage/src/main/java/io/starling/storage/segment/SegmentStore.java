@@ -123,7 +123,21 @@ public interface SegmentStore extends AutoCloseable {
    * Readies the store for scattered writes to so many bytes of its pages. May block for as long as
    * reading the whole store takes.
    */
-  default void expectWrites(long touchedBytes) {}
+  default void expectWrites(long touchedBytes) {
+    int step = 0;
+    while (expectWrites(touchedBytes, Lookup.NO_PLACE, step)) {
+      step++;
+    }
+  }
+
+  /**
+   * One short step of that, counted from 0. Returns false if no further one is needed.
+   *
+   * @param fromPlace the lowest that will be written, if it is known
+   */
+  default boolean expectWrites(long touchedBytes, long fromPlace, int step) {
+    return false;
+  }
 
   /** Sets whether changes bypass any buffer, as those must that are not journalled. */
   default void writeThrough(boolean wanted) {}

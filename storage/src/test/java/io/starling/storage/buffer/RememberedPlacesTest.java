@@ -12,7 +12,10 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.record.EntryRecord;
 import io.starling.storage.record.Lookup;
 import io.starling.storage.segment.SegmentStore;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A buffered overwrite remembers where its entry lies in a real map, until that may be wrong. */
@@ -101,6 +105,34 @@ final class RememberedPlacesTest implements WriteBehind.Disk {
     assertEquals(30, remembered);
     assertMapMatchesModel();
     assertTrue(map.resizeCount() > resizes);
+  }
+
+  /** Readying a map makes the disk write it, which only scattered overwrites would do anyway. */
+  @ParameterizedTest
+  @CsvSource({"0, 20000, 5, true", "0, 20000, 50, false", "20000, 24000, 1, false"})
+  void aLargeMapIsReadiedOnlyForManyOverwrites(int from, int to, int step, boolean readied) {
+    for (int number = 0; number < 20_000; number++) {
+      put(number, LONG);
+    }
+    drain();
+    List<Object> steps = new ArrayList<>();
+    InvocationHandler watching =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("expectWrites")) {
+            steps.add(arguments[2]);
+          }
+          return method.invoke(map, arguments);
+        };
+    Class<?>[] types = {SegmentStore.class};
+    buffer.drop(0);
+    store =
+        buffer.open(
+            0, (SegmentStore) Proxy.newProxyInstance(getClass().getClassLoader(), types, watching));
+    for (int number = from; number < to; number += step) {
+      put(number, LONG);
+    }
+    assertMapMatchesModel();
+    assertEquals(readied, !steps.isEmpty());
   }
 
   @ParameterizedTest
