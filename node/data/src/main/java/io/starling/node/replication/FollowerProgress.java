@@ -144,6 +144,10 @@ final class FollowerProgress {
     return ++fallsBehind;
   }
 
+  int fallsBehind() {
+    return fallsBehind;
+  }
+
   /** Whether this learner has noted on disk that it may become a member. */
   boolean isStaged() {
     return staged;
