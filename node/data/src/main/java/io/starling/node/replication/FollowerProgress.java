@@ -144,10 +144,6 @@ final class FollowerProgress {
     return ++fallsBehind;
   }
 
-  int fallsBehind() {
-    return fallsBehind;
-  }
-
   /** Whether this learner has noted on disk that it may become a member. */
   boolean isStaged() {
     return staged;

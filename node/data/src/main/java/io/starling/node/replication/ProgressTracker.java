@@ -15,9 +15,6 @@ final class ProgressTracker {
   /** The bit of the primary itself in a set of holders. */
   static final int SELF_SLOT = 0;
 
-  /** A learner falls behind this often before writers wait for it. */
-  private static final int UNPACED_ATTEMPTS = 2;
-
   private final List<FollowerProgress> followers = new ArrayList<>();
   private final List<NodeId> otherMembers;
   private final int majority;
@@ -107,16 +104,10 @@ final class ProgressTracker {
     next = members;
   }
 
-  /**
-   * The slots of those that writers may wait for. A learner is among them only if it is to become a
-   * member, and has shown that it cannot keep up otherwise: a new process is slow at first.
-   */
+  /** The same without learners that are to become nothing more. */
   long awaitedSlots() {
-    return slotsOf(it -> it.isTracked() && (!it.isLearner() || needsPacing(it))) | 1L << SELF_SLOT;
-  }
-
-  private boolean needsPacing(FollowerProgress learner) {
-    return next.contains(learner.node()) && learner.fallsBehind() >= UNPACED_ATTEMPTS;
+    return slotsOf(it -> it.isTracked() && (!it.isLearner() || next.contains(it.node())))
+        | 1L << SELF_SLOT;
   }
 
   private long slotsOf(Predicate<FollowerProgress> which) {

@@ -171,32 +171,9 @@ class MovingCopyTest {
     assertTrue(ensemble.replica('a').isFullyInSync(), "b has one write on its way, as always");
   }
 
-  /** Has d miss a write until the primary gives up, and then go on with its copy. */
-  private void fallBehind() {
-    ensemble.hold("a>d");
-    write(WRITES_MAX / 4);
-    ensemble.pass(1_500);
-    ensemble.release("a>d");
-    ensemble.pass(500);
-  }
-
-  /** The same as {@link #beginToFill}, with a learner that cannot keep up by itself. */
-  private void beginToFillSlowLearner() {
-    beginToFill();
-    fallBehind();
-    fallBehind();
-  }
-
-  @Test
-  void nobodyWaitsForANewcomerInItsFirstTwoAttemptsAndItStillJoins() {
-    beginToFillSlowLearner();
-    ensemble.passUntil(() -> ensemble.replica('a').configuration().hasMember(Ensemble.id('d')));
-    assertEquals(60, keysAtD());
-  }
-
   @Test
   void writersWaitForANewcomerThatIsFarBehindButNotForLong() {
-    beginToFillSlowLearner();
+    beginToFill();
     ensemble.hold("a>d");
     write(CROWD);
     RecordedReplies held = ensemble.submit('a', "SET more x");
@@ -207,7 +184,7 @@ class MovingCopyTest {
 
   @Test
   void nobodyWaitsForANewcomerForLongerThanAMessageMayTake() {
-    beginToFillSlowLearner();
+    beginToFill();
     ensemble.hold("a>d");
     write(CROWD);
     RecordedReplies held = ensemble.submit('a', "SET more x");
