@@ -58,6 +58,10 @@ class BalancerDiskIoTest extends BalancerFixture {
 
   @Test
   void movesCopiesBeforeForecastWrites() {
+    assertRelievedOfForecastWrites();
+  }
+
+  private void assertRelievedOfForecastWrites() {
     utilisation(0.05, 0.9);
     assertTrue(moves() > 0);
     assertTrue(world.diskIoOf(id(1), true) < 0.65 * CAPACITY);
@@ -70,7 +74,7 @@ class BalancerDiskIoTest extends BalancerFixture {
       world.place(segment, 1, 0, 1 + node, 1 + node, 1 + (node + 1) % 4, 1 + (node + 2) % 4);
       world.coresAhead.put(segment, 2.7);
     }
-    movesCopiesBeforeForecastWrites();
+    assertRelievedOfForecastWrites();
   }
 
   @Test
