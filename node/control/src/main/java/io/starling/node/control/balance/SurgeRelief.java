@@ -34,7 +34,7 @@ final class SurgeRelief {
   /** A target must end below this share of the source's load, since forecasts are rough. */
   private static final double TARGET_MAX = 0.7;
 
-  /** The same for a single copy, which ends the sharing where a whole step would overshoot. */
+  /** The same for a single move, which ends the sharing where a whole step would overshoot. */
   private static final double LAST_TARGET_MAX = 0.9;
 
   /**
@@ -219,11 +219,7 @@ final class SurgeRelief {
                 && beginsBy(cluster, moment, momentOfCopies(cluster, moment))
                 && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)
                 && !isAnyReliefRecent(cluster);
-        Decision<NodeId> step = view(allowed, moment, /* single= */ false).decide(copies);
-        Decision<NodeId> even =
-            step.moves().isEmpty() && copies && cluster.moves().isEmpty()
-                ? view(allowed, moment, /* single= */ true).decideCopies()
-                : step;
+        Decision<NodeId> even = share(allowed, moment, copies);
         Decision<NodeId> early =
             new Decision<>(
                 /* over= */ false,
@@ -248,6 +244,24 @@ final class SurgeRelief {
       }
     }
     return Optional.empty();
+  }
+
+  /** A step of all nodes that expect as much. When none is left, a single move. */
+  private Decision<NodeId> share(MoveConstraints allowed, int moment, boolean copies) {
+    Decision<NodeId> step = view(allowed, moment, /* single= */ false).decide(copies);
+    if (!step.moves().isEmpty() || !allowed.cluster().moves().isEmpty()) {
+      return step;
+    }
+    ReliefView single = view(allowed, moment, /* single= */ true);
+    if (isJustOver(utilisation(allowed.cluster(), moment))) {
+      return single.decide(copies);
+    }
+    return copies ? single.decideCopies() : step;
+  }
+
+  /** The overload rule leaves such a forecast alone, so even a small gain is worth a role. */
+  private boolean isJustOver(double utilisation) {
+    return utilisation > state.policy.nodeThreshold() && utilisation <= 1;
   }
 
   /** A node that has just become saturated is passing load to nodes that a copy would slow. */
@@ -294,7 +308,7 @@ final class SurgeRelief {
   }
 
   /**
-   * @param single whether the view is for one copy, and not for a step of all nodes that expect as
+   * @param single whether the view is for one move, and not for a step of all nodes that expect as
    *     much
    */
   private ReliefView view(MoveConstraints allowed, int moment, boolean single) {
@@ -308,7 +322,7 @@ final class SurgeRelief {
                     cluster.forecastCores(node.id(), moment)
                         >= (1 - STEADY) * own * node.capacity().cpu())
             .count();
-    // Any copy takes this node below the first of the two.
+    // Any move takes this node below the first of the two.
     double ownMax = single ? 0.999 * own : 0;
     double peerMax = (single ? LAST_TARGET_MAX : TARGET_MAX) * own;
     for (NodeView<NodeId> node : view.smoothed().nodes()) {
