@@ -7,8 +7,8 @@ import java.time.Duration;
  * The rate at which a node may copy. Each rule overrides those before it:
  *
  * <ol>
- *   <li>With clients, the rate grows while it is used. It falls, down to a minimum, while requests
- *       queue here, delays are unusually long, or no CPU time is idle.
+ *   <li>With clients, the rate grows while it is used. It falls to a minimum while delays are
+ *       unusually long or no CPU time is idle, and further while requests queue here.
  *   <li>Keep the floors of the deadlines and of the operator.
  *   <li>Do not endanger leases, and stay within the operator's ceiling.
  * </ol>
@@ -16,6 +16,9 @@ import java.time.Duration;
 final class MovePace {
   /** About a fortieth of a core at each end. */
   static final double RATE_MIN = 8e6;
+
+  /** While requests queue: enough for the work to end. */
+  static final double QUEUE_RATE_MIN = 2e6;
 
   /** For each idle core, the rate with which copying begins. */
   private static final double FIRST_RATE = 40e6;
@@ -105,11 +108,14 @@ final class MovePace {
     delayedSamples = delayed ? delayedSamples + 1 : 0;
     double seconds = Math.min(1, sample.seconds());
     if (sample.clientsWait()) {
-      cut(2, PaceLimit.CPU);
+      cut(2, QUEUE_RATE_MIN, PaceLimit.CPU);
+    } else if (tolerated.rate() < RATE_MIN) {
+      double regained = tolerated.rate() * Math.pow(GROWTH, seconds);
+      tolerated = new Bound(Math.min(RATE_MIN, regained), tolerated.cause());
     } else if (delayed && delayedSamples % DELAYED_SAMPLES == 0) {
-      cut(GROWTH, PaceLimit.DELAY);
+      cut(GROWTH, RATE_MIN, PaceLimit.DELAY);
     } else if (sample.idleCores() < HEADROOM * sample.cores()) {
-      cut(Math.pow(GROWTH, seconds), PaceLimit.CPU);
+      cut(Math.pow(GROWTH, seconds), RATE_MIN, PaceLimit.CPU);
     } else if (!delayed && used >= BINDING * tolerated.rate()) {
       tolerated = new Bound(tolerated.rate() * Math.pow(growth, seconds), tolerated.cause());
     }
@@ -119,9 +125,9 @@ final class MovePace {
     }
   }
 
-  private void cut(double divisor, PaceLimit cause) {
+  private void cut(double divisor, double min, PaceLimit cause) {
     growth = GROWTH;
-    tolerated = new Bound(Math.max(RATE_MIN, tolerated.rate() / divisor), cause);
+    tolerated = new Bound(Math.max(min, tolerated.rate() / divisor), cause);
   }
 
   private void rest(PaceSample sample) {

@@ -73,8 +73,18 @@ class MovePaceTest {
   void aQueueThatNeverEndsLeavesTheMinimumRate() {
     settled();
     requestCores = 2;
-    assertEquals(MovePace.RATE_MIN, settled());
+    assertEquals(MovePace.QUEUE_RATE_MIN, settled());
     assertEquals(PaceLimit.CPU, pace.limit());
+  }
+
+  @Test
+  void aNodeWithLittleIdleTimeCopiesLessThanMakesAQueue() {
+    cores = 0.35;
+    requestCores = 0.3;
+    cost = 10e-9;
+    assertEquals(4e6, settled(), 1e6, "5 MB/s take all idle time");
+    requestCores = 0.24;
+    assertEquals(MovePace.RATE_MIN, settled());
   }
 
   @Test

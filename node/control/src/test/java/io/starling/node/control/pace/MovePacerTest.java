@@ -41,8 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Saturated nodes replace a member's copies of 6 GB, which takes 750 s without a deadline. A stream
- * runs at the lowest rate of primary, backup and target, which know each other only by their
+ * Saturated nodes replace a member's copies of 6 GB, which takes 3,000 s without a deadline. A
+ * stream runs at the lowest rate of primary, backup and target, which know each other only by their
  * reports.
  */
 class MovePacerTest {
@@ -77,17 +77,17 @@ class MovePacerTest {
   void withoutADeadlineTheEndIsPredictedAndTheRateRemembered() {
     runUntil(100);
     assertEquals(MoveDeadline.NONE, pace().deadline());
-    assertEquals(650, pace().secondsLeft(), 15);
-    assertEquals(5.2e9, (double) pace().remainingBytes(), 5e7);
-    runUntil(1000);
-    assertEquals(750, second, 5);
+    assertEquals(2_900, pace().secondsLeft(), 60);
+    assertEquals(5.8e9, (double) pace().remainingBytes(), 5e7);
+    runUntil(4_000);
+    assertEquals(3_000, second, 5);
     for (int i = 0; i < 10; i++) {
       rate = 0;
       step();
     }
     assertEquals(PaceLimit.NONE, pace().limit());
-    assertEquals(8e6, PaceReport.fillRate(reports.values()), 1e5);
-    assertEquals(8e6, pace().copyBytesPerSecond(), 1e5);
+    assertEquals(2e6, PaceReport.fillRate(reports.values()), 2e4);
+    assertEquals(2e6, pace().copyBytesPerSecond(), 1e5);
   }
 
   @Test
@@ -133,13 +133,13 @@ class MovePacerTest {
     assertEquals(Cause.PEAK, pace().deadline().cause());
     assertEquals(DUE / 2.0, pace().deadline().seconds(), 2, "it does not recede with its horizon");
     assertTrue(pace().isLate());
-    assertEquals(MovePace.RATE_MIN, rate);
+    assertEquals(MovePace.QUEUE_RATE_MIN, rate);
     assertEquals(0, pacers.get(PRIMARY).requiredRate(new PaceLimits(0, 1e9, Duration.ZERO)));
   }
 
   @Test
   void aDeadlineThatThePresentPaceMeetsOverridesNothing() {
-    eachSecond = () -> windows.put(DEPARTING, 2_000.0 - second);
+    eachSecond = () -> windows.put(DEPARTING, 8_000.0 - second);
     runUntil(100);
     assertEquals(Cause.MAINTENANCE, pace().deadline().cause());
     assertEquals(List.of(), pace().floors());
@@ -162,7 +162,7 @@ class MovePacerTest {
     departing(load(0.9));
     runUntil(10);
     assertEquals(Cause.PEAK, pace().deadline().cause());
-    assertEquals(MovePace.RATE_MIN, rate);
+    assertEquals(MovePace.QUEUE_RATE_MIN, rate);
     urgent = true;
     runUntil(15);
     assertEquals(128e6, rate, 2e6);
@@ -195,7 +195,7 @@ class MovePacerTest {
     departing(load(0.74, new LoadAhead(300, 0.6f, 0, 0.6f, 0)));
     runUntil(15);
     assertTrue(pace().isLate());
-    assertEquals(MovePace.RATE_MIN, rate);
+    assertEquals(MovePace.QUEUE_RATE_MIN, rate);
     windows.put(DEPARTING, 60.0);
     runUntil(20);
     assertTrue(rate > 100e6, rate + " bytes/s");
