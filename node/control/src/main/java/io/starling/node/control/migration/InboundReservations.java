@@ -4,6 +4,7 @@ import io.starling.node.control.migration.MigrationMessage.Declined;
 import io.starling.node.control.migration.MigrationMessage.Granted;
 import io.starling.node.control.migration.MigrationMessage.Offer;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,10 +16,18 @@ import org.jspecify.annotations.Nullable;
  * once, so sources acting on the same stale status cannot overload one target.
  */
 final class InboundReservations {
+  /** After its first grant, a process compiles the code that receives copies for this long. */
+  private static final Duration COMPILING = Duration.ofSeconds(20);
+
+  /** Such a copy takes seconds, and the writers of its segment wait if the target lags. */
+  private static final long LARGE_BYTES = 32 << 20;
+
   /** A segment is moved by one source at a time: the primary of its latest epoch. */
   private final TreeMap<Integer, Grant> grants = new TreeMap<>();
 
   private final MigrationSettings settings;
+  private final Clients clients;
+  private @Nullable Long firstGrantNanos;
   private @Nullable NodeId settlingSource;
   private long settlingUntilNanos;
 
@@ -32,8 +41,9 @@ final class InboundReservations {
     }
   }
 
-  InboundReservations(MigrationSettings settings) {
+  InboundReservations(MigrationSettings settings, Clients clients) {
     this.settings = settings;
+    this.clients = clients;
   }
 
   /** Grants or declines. The same offer again renews its grant. */
@@ -45,6 +55,9 @@ final class InboundReservations {
       if (reason != null) {
         return new Declined(offer.number(), reason);
       }
+    }
+    if (firstGrantNanos == null) {
+      firstGrantNanos = nowNanos;
     }
     long until = nowNanos + settings.grantLife().toNanos();
     grants.put(offer.segment(), new Grant(from, offer.number(), offer, until));
@@ -67,7 +80,17 @@ final class InboundReservations {
     if (!fits || grants.size() - (replaced == null ? 0 : 1) >= settings.fillsIn()) {
       return DeclineReason.TOO_MANY;
     }
-    return offer.kind() == MoveKind.BALANCE ? whyNoLoad(from, admission, nowNanos) : null;
+    if (offer.kind() == MoveKind.BALANCE) {
+      return whyNoLoad(from, admission, nowNanos);
+    }
+    boolean secondLarge = offer.bytes() >= LARGE_BYTES && others >= LARGE_BYTES;
+    return secondLarge && clients.arePresent() && isCompiling(nowNanos)
+        ? DeclineReason.TOO_MANY
+        : null;
+  }
+
+  private boolean isCompiling(long nowNanos) {
+    return firstGrantNanos == null || nowNanos - firstGrantNanos < COMPILING.toNanos();
   }
 
   /**

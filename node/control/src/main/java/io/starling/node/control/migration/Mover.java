@@ -78,7 +78,7 @@ public final class Mover {
       NodeId self, MigrationSettings settings, long firstNumber, Clients clients, Output output) {
     this.self = self;
     this.output = output;
-    this.inbound = new InboundReservations(settings);
+    this.inbound = new InboundReservations(settings, clients);
     this.clients = clients;
     this.window = new MoveWindow(clients);
     this.outbound =

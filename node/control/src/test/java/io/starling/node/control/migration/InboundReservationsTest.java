@@ -17,7 +17,9 @@ class InboundReservationsTest {
   private static final NodeId B = new NodeId(0, 2);
   private static final AdmissionState FREE = new AdmissionState(false, false, 1000, 10_000);
 
-  private final InboundReservations inbound = new InboundReservations(MigrationSettings.DEFAULT);
+  private final FakeClients clients = new FakeClients();
+  private final InboundReservations inbound =
+      new InboundReservations(MigrationSettings.DEFAULT, clients);
   private long now = -5 * SECOND;
 
   private MigrationMessage offer(NodeId from, long number, int segment, MoveKind kind, long bytes) {
@@ -39,6 +41,28 @@ class InboundReservationsTest {
     assertEquals(new Granted(3), fill(B, 3, 9, 400));
     assertEquals(1000, inbound.grantedBytes());
     assertEquals(new TreeSet<>(List.of(7, 9)), inbound.admitted());
+  }
+
+  private MigrationMessage spread(int segment, long megabytes) {
+    Offer offer = new Offer(segment, segment, 1, MoveKind.SPREAD, megabytes << 20);
+    return inbound.offered(A, offer, new AdmissionState(false, false, 1L << 40, 1L << 40), now);
+  }
+
+  @Test
+  void withClientsANewProcessTakesItsFirstLargeCopyAlone() {
+    clients.present = true;
+    for (int second = 0; second < 20; second++, now += SECOND) {
+      assertEquals(new Granted(1), spread(1, 200));
+      assertEquals(new Declined(2, DeclineReason.TOO_MANY), spread(2, 200));
+      assertEquals(new Granted(3), spread(3, 1));
+    }
+    assertEquals(new Granted(2), spread(2, 200), "also if the first copy never ends");
+  }
+
+  @Test
+  void withoutClientsLargeCopiesComeTogether() {
+    assertEquals(new Granted(1), spread(1, 200));
+    assertEquals(new Granted(2), spread(2, 200));
   }
 
   @Test
