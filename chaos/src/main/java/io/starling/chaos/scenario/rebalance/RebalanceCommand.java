@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     footer = {
       "%nExamples:",
       "    starling chaos rebalance --events join,repair",
-      "    starling chaos rebalance --mode port1 --segments 8 --segment-size 200"
+      "    starling chaos rebalance --mode port1 --segments 8 --segment-size 200 --share 0.45"
     })
 public final class RebalanceCommand extends ScenarioCommand {
   private static final int EVENTS_MAX = 8;
