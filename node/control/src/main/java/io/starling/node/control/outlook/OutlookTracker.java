@@ -94,7 +94,10 @@ public final class OutlookTracker {
       Prediction prediction = prediction(horizon);
       double writesThen =
           prediction.persistence() * writes
-              + prediction.offset() * forecast.perCommand().demand().writes();
+              + prediction.offset() * writesOf(forecast.perCommand().demand())
+              + (horizon < forecast.added().size()
+                  ? writesOf(forecast.added().get(horizon).demand())
+                  : 0);
       return level + (mean - level) * WriteGroups.costShare(writes, writesThen);
     }
 
@@ -156,7 +159,7 @@ public final class OutlookTracker {
         segment.rates[rate].average(amount(asBackup, rate), weight, varianceWeight);
       }
       Demand demand = loads.get(i).recent().demand();
-      segment.writes += weight * (demand.writes() + demand.appends() - segment.writes);
+      segment.writes += weight * (writesOf(demand) - segment.writes);
       double work = WorkCost.work(demand, segment.primary).here();
       segment.cpu.average(segment.rates[CPU], segment.forecast.marginalShare(), work, weight);
       segment.cpu.hold(
@@ -292,6 +295,11 @@ public final class OutlookTracker {
       work += segment.cpu.workLevel();
     }
     return work > WORK_MIN ? cores / work : 0;
+  }
+
+  /** A backup counts a segment's writes as appends. */
+  private static double writesOf(Demand demand) {
+    return demand.writes() + demand.appends();
   }
 
   private @Nullable Segment find(int number) {

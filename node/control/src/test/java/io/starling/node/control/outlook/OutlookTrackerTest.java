@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OutlookTrackerTest {
   private static final Resources CAPACITY = new Resources(10, 0, 0, 0);
@@ -87,6 +89,40 @@ class OutlookTrackerTest {
     assertEquals(5, tracker.total().mean(1, 0), 1e-9);
     run(1, segment -> 0.1);
     assertEquals(1, tracker.total().mean(1, 0), 1e-9);
+  }
+
+  /** Ten writes a second become 5,010, and each costs a backup 10 microseconds when it is alone. */
+  @ParameterizedTest
+  @CsvSource({
+    "learned, true", "learned, false",
+    "factor, true", "factor, false",
+    "rate, true", "rate, false"
+  })
+  void aBackupsPartOfASurgeOfWritesIsPricedInGroups(String cause, boolean primary) {
+    SegmentUse one = writes(1, primary);
+    forecast =
+        switch (cause) {
+          case "learned" -> new SegmentForecast(List.of(new Prediction(1, 5_000, 0)), one);
+          case "factor" -> new SegmentForecast(List.of(new Prediction(501, 0, 0)), one);
+          default -> new SegmentForecast(List.of(), one, 1, List.of(writes(5_000, true)));
+        };
+    SegmentUse use = writes(10, primary);
+    SegmentLoad load =
+        new SegmentLoad(0, primary, 0, 0, KeyShares.NONE, 0, List.of(), use, use, List.of());
+    while (second < 30) {
+      tracker.update(CAPACITY, List.of(load), segment -> forecast, ++second * 1_000_000_000);
+    }
+    assertEquals(0.46 * 5_010e-5, tracker.of(0, /* asBackup= */ true).mean(1, 0), 5e-4);
+  }
+
+  private static SegmentUse writes(double perSecond, boolean primary) {
+    Resources asBackup = new Resources(perSecond * 1e-5, 0, 0, 0);
+    return primary
+        ? new SegmentUse(
+            new Demand(0, perSecond, 0, 0, 0, 0, 0),
+            new Resources(perSecond * 2e-5, 0, 0, 0),
+            asBackup)
+        : new SegmentUse(new Demand(0, 0, perSecond, 0, 0, 0, 0), asBackup, asBackup);
   }
 
   @Test
