@@ -83,7 +83,9 @@ final class InboundReservations {
     if (offer.kind() == MoveKind.BALANCE) {
       return whyNoLoad(from, admission, nowNanos);
     }
-    boolean secondLarge = offer.bytes() >= LARGE_BYTES && others >= LARGE_BYTES;
+    // A node that stops may have only seconds to hand its copies over.
+    boolean secondLarge =
+        offer.kind() != MoveKind.DRAIN && offer.bytes() >= LARGE_BYTES && others >= LARGE_BYTES;
     return secondLarge && clients.arePresent() && isCompiling(nowNanos)
         ? DeclineReason.TOO_MANY
         : null;

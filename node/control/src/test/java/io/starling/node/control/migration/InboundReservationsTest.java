@@ -60,6 +60,16 @@ class InboundReservationsTest {
   }
 
   @Test
+  void aDrainDoesNotWaitForTheFirstLargeCopy() {
+    clients.present = true;
+    assertEquals(new Granted(1), spread(1, 200));
+    Offer offer = new Offer(2, 2, 1, MoveKind.DRAIN, 200 << 20);
+    assertEquals(
+        new Granted(2),
+        inbound.offered(A, offer, new AdmissionState(false, false, 1L << 40, 1L << 40), now));
+  }
+
+  @Test
   void withoutClientsLargeCopiesComeTogether() {
     assertEquals(new Granted(1), spread(1, 200));
     assertEquals(new Granted(2), spread(2, 200));
