@@ -100,11 +100,15 @@ final class LoadDecisions {
     return false;
   }
 
-  /** The moves that lower this node's risk of overload. A surge is left to {@link SurgeRelief}. */
-  Choice relieve(MoveConstraints allowed) {
+  /**
+   * The moves that lower this node's risk of overload. A surge is left to {@link SurgeRelief}.
+   *
+   * @param cpuWaits whether nothing moves if the nearest risk is one of the CPU
+   */
+  Choice relieve(MoveConstraints allowed, boolean cpuWaits) {
     ProjectedCluster cluster = allowed.cluster();
     OverloadRisk risk = trigger(cluster);
-    return risk == null
+    return risk == null || (cpuWaits && risk.resource() == Resource.CPU)
         ? Choice.NONE
         : Choice.ofOverload(
             state.self,

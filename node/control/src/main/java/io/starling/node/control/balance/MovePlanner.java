@@ -74,15 +74,16 @@ final class MovePlanner {
     if (!plan.movesLoad()) {
       surge.choose(constraints(plan.cluster())).ifPresent(plan::offer);
     }
-    if (spreading.isBeingFilled(nowNanos)) {
-      plan.offer(spreading.fillCandidates());
-      return plan;
-    }
+    boolean filled = spreading.isBeingFilled(nowNanos);
     long nowMillis = cluster.reported.nowMillis;
     if (!plan.movesLoad()
         && !reliefs.passesRoles()
         && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)) {
-      plan.offer(load.relieve(constraints(plan.cluster())));
+      plan.offer(load.relieve(constraints(plan.cluster()), /* cpuWaits= */ filled));
+    }
+    if (filled) {
+      plan.offer(spreading.fillCandidates());
+      return plan;
     }
     if (!plan.movesLoad() && stall.needsLastResort(nowNanos)) {
       plan.offer(new LastResort(state, constraints(plan.cluster())).choose());

@@ -148,8 +148,8 @@ final class SpreadDecisions {
   }
 
   /**
-   * The same for this node. It then looks overloaded by compiling and copying, which pass, and
-   * would give back what it has just received.
+   * The same for this node. Its CPU then looks overloaded by compiling and copying, which pass, and
+   * it would give back what it has just received.
    */
   boolean isBeingFilled(long nowNanos) {
     Long last = selfFilledAtNanos;

@@ -35,7 +35,7 @@ final class StallReason {
     if (!state.isOverloaded(own) && !loops.isEmpty()) {
       return LoopRelief.obstacle(state, allowed, loops.getFirst());
     }
-    Standstill standstill = load.relieve(allowed).decision().standstill();
+    Standstill standstill = load.relieve(allowed, /* cpuWaits= */ false).decision().standstill();
     if (standstill == Standstill.CHURN_SPENT) {
       return "its " + standstill.text();
     }

@@ -50,6 +50,30 @@ class BalancerSpreadingTest extends BalancerFixture {
   }
 
   @Test
+  void aNodeThatHasJustBeenFilledShedsAtOnceForAnotherResourceThanCpu() {
+    World world = new World(4);
+    world.nodes.forEach(node -> world.diskIoCapacity.put(node, 100e6));
+    for (int segment = 0; segment < 96; segment++) {
+      world.place(segment, 1, 0.001, 2 + segment % 3, 2, 3, 4);
+    }
+    world.place(96, 1, 0.001, 2, 1, 2, 3);
+    decide(world, 5);
+    for (int segment = 0; segment < 72; segment++) {
+      int first = 2 + segment % 3;
+      world.place(segment, 2, 0.001, segment < 24 ? 1 : first, 1, first, 2 + (first - 1) % 3);
+    }
+    decide(world, 2);
+    assertFalse(balancer.hasPendingMoves());
+
+    for (int segment = 0; segment < 12; segment++) {
+      world.diskIo.put(segment, 9e6);
+    }
+    world.nodes.stream().skip(1).forEach(node -> world.diskIoCapacity.put(node, 400e6));
+    decide(world, 15);
+    assertFalse(pending(world, MoveKind.BALANCE).isEmpty());
+  }
+
+  @Test
   void rolesSpreadWhenEverySegmentHasItsMembers() {
     World world = new World(3);
     for (int segment = 0; segment < 30; segment++) {
