@@ -160,7 +160,8 @@ class ControllerTest {
     assertEquals(0.57, estimates.get(2).cpu(), 0.01, "in 15 minutes");
     assertEquals(0, estimates.get(3).cpu(), "in 60 minutes");
     assertEquals(0.57, node.published.load().ahead().getFirst().cpu(), 0.01);
-    assertEquals(0.1, controller.balancer().outlook().of(0, true).mean(2, 0), 0.01, "a backup");
+    // A backup's 0.1 cores, of which writes in large groups leave 43%.
+    assertEquals(0.043, controller.balancer().outlook().of(0, true).mean(2, 0), 0.004);
   }
 
   @Test
