@@ -50,6 +50,7 @@ public final class PlacementReconciler {
 
   private final Supplier<SortedMap<NodeId, Site>> sites;
   private final Refusals refusals = new Refusals();
+  private final Successors successors = new Successors();
   private final Presence presence;
   private final Duration grace;
   private final Duration evacuation;
@@ -176,9 +177,12 @@ public final class PlacementReconciler {
     }
     situation = now;
     noteAway(nowNanos);
+    if (!own().drains()) {
+      successors.clear();
+    }
     boolean steady = !rolesFirst && live.containsAll(placed);
     if (!steady || resultVersion != known.version()) {
-      result = Collections.unmodifiableSortedMap(keepPrimaries(desired, live, nowNanos));
+      result = Collections.unmodifiableSortedMap(keepPrimaries(desired, now, nowNanos));
       resultVersion = steady ? known.version() : -1;
     }
     return result;
@@ -331,7 +335,9 @@ public final class PlacementReconciler {
    * Who leads and can go on leading stays: whom load should lead elsewhere is no question of it.
    */
   private SortedMap<Integer, Placement<NodeId>> keepPrimaries(
-      SortedMap<Integer, Placement<NodeId>> placements, List<NodeId> live, long nowNanos) {
+      SortedMap<Integer, Placement<NodeId>> placements, Situation now, long nowNanos) {
+    List<NodeId> live = now.live;
+    boolean drains = own().drains();
     TreeMap<Integer, Placement<NodeId>> kept = new TreeMap<>();
     TreeMap<NodeId, NodeLifecycle> lifecycles = new TreeMap<>();
     placements.forEach(
@@ -353,6 +359,9 @@ public final class PlacementReconciler {
                   && live.contains(known.primary())
                   && placement.members().contains(known.primary());
           NodeId primary = known != null && leads ? known.primary() : placement.primary();
+          if (drains && known != null && known.primary().equals(self)) {
+            primary = successors.of(segment, placement, live, now.sites);
+          }
           kept.put(segment, new Placement<>(primary, placement.members()));
         });
     return kept;

@@ -94,6 +94,45 @@ class PlacementReconcilerTest {
     assertEquals(60, reconciler.away().get(id(5)).toSeconds());
   }
 
+  @Test
+  void aDrainDividesItsRolesBySizeAndKeepsEachChoice() {
+    IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
+    sites.put(id(4), new Site("zone", 2, true));
+    for (int segment = 0; segment < SEGMENTS; segment++) {
+      NodeId primary = id(segment % 2 == 0 ? 1 : 2);
+      configurations.learned(new Configuration(segment, 1, primary, List.of(id(1), id(2), id(3))));
+    }
+    run(0);
+    reconciler.leave(NodeLifecycle.DRAINS);
+    run(2);
+    SortedMap<Integer, Placement<NodeId>> planned = aim;
+    assertEquals(
+        List.of(8L + 2, 2L, 4L),
+        IntStream.of(2, 3, 4)
+            .mapToObj(n -> aim.values().stream().filter(to -> to.primary().equals(id(n))).count())
+            .toList());
+
+    for (int segment = SEGMENTS - 1; segment >= 0; segment--) {
+      Placement<NodeId> to = planned.get(segment);
+      configurations.learned(new Configuration(segment, 2, to.primary(), to.members()));
+      run(3);
+      assertEquals(planned, aim);
+    }
+  }
+
+  @Test
+  void aDrainChoosesAnewForASuccessorThatIsGone() {
+    IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    reconciler.leave(NodeLifecycle.DRAINS);
+    run(2);
+    die(4);
+    run(3);
+    assertEquals(8, aim.values().stream().filter(to -> to.primary().equals(id(2))).count());
+    assertEquals(8, aim.values().stream().filter(to -> to.primary().equals(id(3))).count());
+  }
+
   private List<Integer> missingAt(long seconds) {
     run(seconds);
     return reconciler.missingCopies(REPLICAS, seconds * SECOND).orElseThrow();
