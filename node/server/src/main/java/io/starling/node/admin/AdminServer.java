@@ -11,6 +11,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -165,7 +167,18 @@ public final class AdminServer implements AutoCloseable {
         .asString()
         .defaultIfEmpty("")
         .flatMap(body -> answer(gate, workers, toAdminRequest(request, body)))
+        .publishOn(eventLoopOf(request))
         .flatMap(answer -> send(request, response, answer));
+  }
+
+  /**
+   * A response that another thread sends can reach the client before Reactor Netty has finished the
+   * exchange. It then queues the next request, and never answers it if it asks to close.
+   */
+  private static Scheduler eventLoopOf(HttpServerRequest request) {
+    CompletableFuture<Executor> loop = new CompletableFuture<>();
+    request.withConnection(connection -> loop.complete(connection.channel().eventLoop()));
+    return Schedulers.fromExecutor(loop.join());
   }
 
   private static Mono<AdminResponse> answer(AdminGate gate, Workers workers, AdminRequest request) {

@@ -208,6 +208,31 @@ class AdminServerTest {
   }
 
   @Test
+  void theLastRequestOfAConnectionIsAnsweredHoweverSoonItFollows() throws IOException {
+    String last = "GET /readyz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+    for (int i = 0; i < 1_000; i++) {
+      try (Socket socket = connect()) {
+        InputStream in = socket.getInputStream();
+        socket.getOutputStream().write(request("/readyz").getBytes(StandardCharsets.US_ASCII));
+        assertStatus("200", readThrough(in, "\r\n\r\nready\n"));
+        socket.getOutputStream().write(last.getBytes(StandardCharsets.US_ASCII));
+        assertStatus("200", new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+  }
+
+  private static String readThrough(InputStream in, String end) throws IOException {
+    byte[] buffer = new byte[1024];
+    String text = "";
+    while (!text.endsWith(end)) {
+      int count = in.read(buffer);
+      assertTrue(count > 0, text);
+      text += new String(buffer, 0, count, StandardCharsets.UTF_8);
+    }
+    return text;
+  }
+
+  @Test
   void aClientSaysWhyThereIsNoAnswer() {
     AdminClient client = client();
     server.close();
