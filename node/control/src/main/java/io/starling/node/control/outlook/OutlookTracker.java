@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,7 @@ public final class OutlookTracker {
     double age = -WARM_UP_SECONDS;
 
     double measuredSeconds;
+    double reads;
     double writes;
 
     Segment(int number, boolean primary) {
@@ -91,14 +93,22 @@ public final class OutlookTracker {
       if (rate != CPU || mean <= level || (primary && !asBackup)) {
         return mean;
       }
+      double writesThen = demandThen(horizon, writes, OutlookTracker::writesOf);
+      double saved = 1 - WriteGroups.costShare(writes, writesThen);
+      if (!primary && saved > 0) {
+        double moreReads = Math.max(0, demandThen(horizon, reads, Demand::reads) - reads);
+        saved *= (writesThen - writes) / (writesThen - writes + moreReads);
+      }
+      return mean - (mean - level) * saved;
+    }
+
+    private double demandThen(int horizon, double now, ToDoubleFunction<Demand> part) {
       Prediction prediction = prediction(horizon);
-      double writesThen =
-          prediction.persistence() * writes
-              + prediction.offset() * writesOf(forecast.perCommand().demand())
-              + (horizon < forecast.added().size()
-                  ? writesOf(forecast.added().get(horizon).demand())
-                  : 0);
-      return level + (mean - level) * WriteGroups.costShare(writes, writesThen);
+      return prediction.persistence() * now
+          + prediction.offset() * part.applyAsDouble(forecast.perCommand().demand())
+          + (horizon < forecast.added().size()
+              ? part.applyAsDouble(forecast.added().get(horizon).demand())
+              : 0);
     }
 
     double level(int rate, boolean asBackup) {
@@ -159,6 +169,7 @@ public final class OutlookTracker {
         segment.rates[rate].average(amount(asBackup, rate), weight, varianceWeight);
       }
       Demand demand = loads.get(i).recent().demand();
+      segment.reads += weight * (demand.reads() - segment.reads);
       segment.writes += weight * (writesOf(demand) - segment.writes);
       double work = WorkCost.work(demand, segment.primary).here();
       segment.cpu.average(segment.rates[CPU], segment.forecast.marginalShare(), work, weight);

@@ -177,7 +177,9 @@ public final class PlacementReconciler {
     }
     situation = now;
     noteAway(nowNanos);
-    if (!own().drains()) {
+    if (own().drains()) {
+      successors.observe(live, this::leads);
+    } else {
       successors.clear();
     }
     boolean steady = !rolesFirst && live.containsAll(placed);
@@ -186,6 +188,11 @@ public final class PlacementReconciler {
       resultVersion = steady ? known.version() : -1;
     }
     return result;
+  }
+
+  private boolean leads(int segment) {
+    Configuration known = configurations.of(segment);
+    return known != null && known.primary().equals(self);
   }
 
   /** Replaces stopping members one by one, until each segment has a majority without them. */

@@ -4,18 +4,37 @@ import io.starling.forecast.shed.Placement;
 import io.starling.forecast.shed.Site;
 import io.starling.storage.id.NodeId;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * Divides the primary roles of a draining node among the others, in proportion to their sizes. By
  * hash alone, one of three nodes would often end with 5 to 8% more requests than the mean.
  *
- * <p>A choice stands while it is possible, since another would restart the segment's move.
+ * <p>A choice stands while it is possible, until a node joins or returns.
  */
 final class Successors {
   private final TreeMap<Integer, NodeId> chosen = new TreeMap<>();
   private final TreeMap<NodeId, Integer> roles = new TreeMap<>();
+  private List<NodeId> known = List.of();
+
+  /**
+   * Call it before each round of {@link #of}.
+   *
+   * @param isLed whether the draining node still leads a segment
+   */
+  void observe(List<NodeId> live, IntPredicate isLed) {
+    if (!known.equals(live) && !known.containsAll(live)) {
+      for (int segment : List.copyOf(chosen.keySet())) {
+        if (isLed.test(segment)) {
+          roles.merge(Objects.requireNonNull(chosen.remove(segment)), -1, Integer::sum);
+        }
+      }
+    }
+    known = live;
+  }
 
   /** The next primary of a segment. The placement's own wins a tie. */
   NodeId of(

@@ -115,6 +115,20 @@ class OutlookTrackerTest {
     assertEquals(0.46 * 5_010e-5, tracker.of(0, /* asBackup= */ true).mean(1, 0), 5e-4);
   }
 
+  @Test
+  void theReadsOfASurgeAtABackupKeepTheirPrice() {
+    Resources each = new Resources(1e-5, 0, 0, 0);
+    SegmentUse one = new SegmentUse(new Demand(0.9, 0, 0.1, 0, 0, 0, 0), each, each);
+    forecast = new SegmentForecast(List.of(new Prediction(1, 50_000, 0)), one);
+    SegmentUse use = writes(10, false);
+    SegmentLoad load =
+        new SegmentLoad(0, false, 0, 0, KeyShares.NONE, 0, List.of(), use, use, List.of());
+    while (second < 30) {
+      tracker.update(CAPACITY, List.of(load), segment -> forecast, ++second * 1_000_000_000);
+    }
+    assertEquals(45_000e-5 + 0.46 * 5_010e-5, tracker.of(0, /* asBackup= */ true).mean(1, 0), 1e-3);
+  }
+
   private static SegmentUse writes(double perSecond, boolean primary) {
     Resources asBackup = new Resources(perSecond * 1e-5, 0, 0, 0);
     return primary

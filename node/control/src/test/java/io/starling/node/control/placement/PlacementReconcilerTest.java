@@ -106,11 +106,7 @@ class PlacementReconcilerTest {
     reconciler.leave(NodeLifecycle.DRAINS);
     run(2);
     SortedMap<Integer, Placement<NodeId>> planned = aim;
-    assertEquals(
-        List.of(8L + 2, 2L, 4L),
-        IntStream.of(2, 3, 4)
-            .mapToObj(n -> aim.values().stream().filter(to -> to.primary().equals(id(n))).count())
-            .toList());
+    assertEquals(List.of(8L + 2, 2L, 4L), rolesOf(2, 3, 4));
 
     for (int segment = SEGMENTS - 1; segment >= 0; segment--) {
       Placement<NodeId> to = planned.get(segment);
@@ -121,16 +117,25 @@ class PlacementReconcilerTest {
   }
 
   @Test
-  void aDrainChoosesAnewForASuccessorThatIsGone() {
+  void aDrainLeavesOutASuccessorOnlyWhileItIsAway() {
     IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
     allOn(1, 2, 3);
     run(0);
     reconciler.leave(NodeLifecycle.DRAINS);
     run(2);
-    die(4);
+    die(3);
     run(3);
-    assertEquals(8, aim.values().stream().filter(to -> to.primary().equals(id(2))).count());
-    assertEquals(8, aim.values().stream().filter(to -> to.primary().equals(id(3))).count());
+    assertEquals(List.of(8L, 0L, 8L), rolesOf(2, 3, 4));
+    join(3, "zone");
+    run(4);
+    run(6);
+    assertEquals(List.of(5L, 5L, 6L), rolesOf(2, 3, 4).stream().sorted().toList());
+  }
+
+  private List<Long> rolesOf(int... numbers) {
+    return IntStream.of(numbers)
+        .mapToObj(n -> aim.values().stream().filter(to -> to.primary().equals(id(n))).count())
+        .toList();
   }
 
   private List<Integer> missingAt(long seconds) {
