@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -60,6 +61,17 @@ public record ClusterDemand(List<NodeReport> reports, boolean evicts) {
       }
     }
     return load().with(Resource.CPU, cores);
+  }
+
+  /** The nodes of each zone, without those that are being drained. */
+  List<ClusterDemand> zones() {
+    TreeMap<String, List<NodeReport>> zones = new TreeMap<>();
+    for (NodeReport report : reports) {
+      if (!report.leave().drains()) {
+        zones.computeIfAbsent(report.endpoints().zone(), zone -> new ArrayList<>()).add(report);
+      }
+    }
+    return zones.values().stream().map(zone -> new ClusterDemand(zone, evicts)).toList();
   }
 
   double requestsPerSecond() {
@@ -161,12 +173,15 @@ public record ClusterDemand(List<NodeReport> reports, boolean evicts) {
 
   /**
    * What fills first. Free space is pooled only if copies can move, and never that of a draining
-   * node.
+   * node. With as many zones as replicas, copies move only within their zone.
    */
   Optional<FullReport> full(int replicas) {
     List<NodeReport> staying = reports.stream().filter(report -> !report.leave().drains()).toList();
+    List<ClusterDemand> zones = zones();
     Stream<List<NodeReport>> pools =
-        staying.size() > replicas ? Stream.of(staying) : staying.stream().map(List::of);
+        zones.size() == replicas
+            ? zones.stream().map(ClusterDemand::reports)
+            : staying.size() > replicas ? Stream.of(staying) : staying.stream().map(List::of);
     return pools
         .flatMap(pool -> new ClusterDemand(pool, evicts).full().stream())
         .min(Comparator.comparingLong(FullReport::seconds));

@@ -37,6 +37,7 @@ public final class ScaleAdvisor {
 
   private final RecentLoad recent;
   private final ScaleInFloor floor;
+  private final ZoneFloor zoneFloor;
   private final Overhead cpuOverhead = new Overhead(Resources::cpu);
   private final Overhead networkOverhead = new Overhead(Resources::network);
   private DemandHistory history = new DemandHistory();
@@ -67,6 +68,7 @@ public final class ScaleAdvisor {
   public ScaleAdvisor(ScalingRule rule) {
     this.rule = rule;
     this.floor = new ScaleInFloor(rule);
+    this.zoneFloor = new ZoneFloor(rule);
     this.recent = new RecentLoad(rule.lead());
     this.planner = new ScalingPlanner(rule, history);
   }
@@ -127,16 +129,22 @@ public final class ScaleAdvisor {
                     floor.update(demand, input, plan, nowMillis),
                     "unequal_nodes",
                     "the smaller nodes alone would not suffice"));
+    ZoneFloor.Need zones = ZoneFloor.Need.NONE;
     if (!complete || members.absent() > 0) {
       advised = advised.atLeast(new Size(size, "incomplete", "a node is down or has just started"));
+    } else {
+      zones = zoneFloor.update(demand, leadSeconds, nowMillis);
     }
+    Resource scarcest = zones.nodes() > advised.nodes() ? zones.resource() : plan.resource();
+    advised =
+        advised.atLeast(new Size(zones.nodes(), "storage", "each zone holds a copy of all data"));
     return new ScaleReport(
         members.live(),
         advised.nodes(),
-        plan.needed(),
+        Math.max(plan.needed(), zones.nodes()),
         advised.reason(),
         advised.explanation(),
-        plan.resource().label(),
+        scarcest.label(),
         rule.nodesMin(),
         lead.toSeconds(),
         lead.minus(rule.lead()).toSeconds(),

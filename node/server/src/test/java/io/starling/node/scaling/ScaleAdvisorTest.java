@@ -151,13 +151,18 @@ class ScaleAdvisorTest {
   /** A node whose memory grows by 60 bytes a minute, for one minute. */
   private static NodeReport node(
       double cores, double busy, long memory, long used, NodeLifecycle lifecycle) {
+    return node("zone", cores, busy, memory, used, lifecycle);
+  }
+
+  private static NodeReport node(
+      String zone, double cores, double busy, long memory, long used, NodeLifecycle lifecycle) {
     Resources use = new Resources(busy, (double) used, 0, 0);
     LoadReport load =
         new LoadReport(new Resources(cores, (double) memory, 100, 100), use, use, 0, 0)
             .withGrowth(
                 new GrowthReport(new Growth(used, memory, List.of(60f), List.of(0f)), Growth.NONE));
     return new NodeReport(
-        new Endpoints("host", 1, 2, 3, 4, "zone"),
+        new Endpoints("host", 1, 2, 3, 4, zone),
         Utilisation.IDLE,
         0,
         Holdings.NONE,
@@ -206,6 +211,36 @@ class ScaleAdvisorTest {
     advice = settledWith(small, large, large, node(1, 0, 9000, 0, NodeLifecycle.STAYS));
     assertNull(advice.full());
     assertEquals(4, advice.wanted());
+  }
+
+  /** Each letter is a node in that zone. A zone's nodes share all data, in percent of one node. */
+  private ScaleReport inZones(String layout, int percent) {
+    return settledWith(
+        layout
+            .chars()
+            .mapToObj(
+                zone -> {
+                  long used =
+                      1000L * percent / layout.chars().filter(other -> other == zone).count();
+                  return node("" + zone, 1, 0, 100_000, used, NodeLifecycle.STAYS);
+                })
+            .toArray(NodeReport[]::new));
+  }
+
+  @Test
+  void everyZoneGetsTheNodesThatAllDataNeeds() {
+    assertEquals(3, inZones("abc", 70).wanted());
+    assertEquals(6, inZones("abc", 85).wanted());
+    assertEquals(6, inZones("aabc", 85).wanted());
+    assertEquals(7, inZones("aaabc", 85).wanted());
+    assertEquals("storage", inZones("aabbcc", 85).reason());
+    assertEquals(6, inZones("aabbcc", 85).wanted());
+    assertEquals(3, inZones("aabbcc", 70).wanted());
+  }
+
+  @Test
+  void nodesThatNeverReachTheFullZoneAreNotOrderedForEver() {
+    assertEquals(12, inZones("aaaaaaaaaabc", 85).wanted());
   }
 
   @Test
