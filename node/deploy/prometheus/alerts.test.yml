@@ -60,6 +60,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'starling_segments_in_too_few_zones{job="starling",instance="a"}', values: 1+0x90}
+      - {series: 'starling_segments_in_too_few_zones{job="starling-ok",instance="a"}', values: 0+0x90}
+    alert_rule_test:
+      - {alertname: StarlingTooFewZones, eval_time: 59m}
+      - alertname: StarlingTooFewZones
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: starling}
+            exp_annotations:
+              summary: "Segments of starling have no copy in some zone. Add room there."
+
+  - interval: 1m
+    input_series:
       - {series: 'starling_nodes_present{job="starling",instance="a"}', values: 1+0x90}
       - {series: 'starling_nodes_present{job="starling",instance="b"}', values: 2+0x90}
       - {series: 'starling_nodes_present{job="starling-ok",instance="a"}', values: 2+0x90}

@@ -29,6 +29,13 @@ groups:
         annotations:
           summary: "Missing copies in {{ $labels.job }} are not being replaced. Restart or add a node."
 
+      - alert: StarlingTooFewZones
+        expr: max by (job) (starling_segments_in_too_few_zones) > 0
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "Segments of {{ $labels.job }} have no copy in some zone. Add room there."
+
       - alert: StarlingPartitioned
         expr: min by (job) (starling_nodes_present) < count by (job) (starling_nodes_present)
         for: 5m

@@ -22,6 +22,7 @@ declare namespace Api {
     nodes: Member[];
     away: Away[];
     maintenance: Maintenance[];
+    zones: { zone: string; segmentsClosed: number; cpuWithout: number; warnings: string[] }[];
     moves: Move[];
     scale?: Scale | null;
   }

@@ -70,6 +70,15 @@ function stallsOf({ nodes }) {
   });
 }
 
+/** @param {Api.Overview} cluster */
+function zonesOf({ zones }) {
+  const survives = zones.every((zone) => zone.segmentsClosed === 0 && zone.cpuWithout <= 1);
+  return [
+    ...(survives ? ["The data and the present load would survive the loss of any one zone."] : []),
+    ...zones.flatMap((zone) => zone.warnings),
+  ].join(" ");
+}
+
 /** @type {import("../main.js").View} */
 export const overviewView = {
   path: "overview",
@@ -79,6 +88,7 @@ export const overviewView = {
   render(poller) {
     const readiness = h("p", { class: "notice warn", hidden: true });
     const stalls = h("div", { class: "notice warn", hidden: true });
+    const zones = h("p", { hidden: true });
     const stats = h("div", { class: "stats" }, pending());
     const late = createLateNotice();
     const chart = createLoadChart(poller, 256);
@@ -97,6 +107,10 @@ export const overviewView = {
       const warnings = stallsOf(cluster);
       stalls.hidden = warnings.length === 0;
       update(stalls, ...warnings);
+      zones.hidden = cluster.zones.length === 0;
+      const warns = cluster.zones.some((zone) => zone.warnings.length > 0);
+      zones.className = warns ? "notice warn" : "muted";
+      update(zones, zonesOf(cluster));
       update(stats, ...statsOf(cluster));
       update(
         identity,
@@ -113,6 +127,7 @@ export const overviewView = {
     return [
       readiness,
       stalls,
+      zones,
       late.element,
       stats,
       h(

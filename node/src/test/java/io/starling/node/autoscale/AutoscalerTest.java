@@ -83,6 +83,7 @@ class AutoscalerTest {
                 .toList(),
             FeatureLevel.LATEST,
             List.of(),
+            List.of(),
             List.of()),
         new ScaleReport(
             nodes.size(), wanted, wanted, "", "", "", 3, 1, 0L, 1, maintenance, null, List.of()),

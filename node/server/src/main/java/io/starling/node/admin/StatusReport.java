@@ -20,6 +20,7 @@ import java.util.Objects;
  * @param featureLevel the lowest of any segment; older nodes omit it
  * @param inDoubt of the segments that the node leads; older nodes omit it
  * @param restores the restore from snapshots of the last day, if any; older nodes omit it
+ * @param zones empty unless there are several; older nodes omit it
  */
 public record StatusReport(
     String version,
@@ -34,7 +35,8 @@ public record StatusReport(
     List<MaintenanceReport> maintenance,
     Integer featureLevel,
     List<InDoubtReport> inDoubt,
-    List<RestoreReport> restores) {
+    List<RestoreReport> restores,
+    List<ZoneReport> zones) {
 
   /**
    * @param at when it was last noticed, in ISO 8601
@@ -54,6 +56,7 @@ public record StatusReport(
     maintenance = maintenance == null ? List.of() : List.copyOf(maintenance);
     inDoubt = inDoubt == null ? List.of() : List.copyOf(inDoubt);
     restores = restores == null ? List.of() : List.copyOf(restores);
+    zones = zones == null ? List.of() : List.copyOf(zones);
     featureLevel = Objects.requireNonNullElse(featureLevel, FeatureLevel.STRINGS);
   }
 
@@ -81,6 +84,7 @@ public record StatusReport(
         List.of(),
         FeatureLevel.LATEST,
         List.of(),
+        List.of(),
         List.of());
   }
 
@@ -99,7 +103,8 @@ public record StatusReport(
         maintenance,
         featureLevel,
         inDoubt,
-        restores);
+        restores,
+        zones);
   }
 
   public StatusReport withInDoubt(List<InDoubtReport> all) {
@@ -116,6 +121,7 @@ public record StatusReport(
         maintenance,
         featureLevel,
         all,
-        restores);
+        restores,
+        zones);
   }
 }

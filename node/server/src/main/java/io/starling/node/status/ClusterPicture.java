@@ -7,6 +7,7 @@ import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.MoveStatus;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
@@ -228,7 +229,16 @@ public final class ClusterPicture implements StatusSource, Readiness {
                     new StatusReport.InDoubtReport(
                         it.record().id().toString(), it.segment(), it.record().peer()))
             .toList(),
-        restore.get().stream().map(ClusterPicture::restoreReport).toList());
+        restore.get().stream().map(ClusterPicture::restoreReport).toList(),
+        zoneSurvey().reports());
+  }
+
+  private ZoneSurvey zoneSurvey() {
+    TreeMap<NodeId, String> zones = new TreeMap<>();
+    members.get().forEach(member -> zones.put(member.nodeId(), member.zone()));
+    TreeMap<NodeId, LoadReport> loads = new TreeMap<>();
+    statuses.get().forEach(status -> loads.put(status.nodeId(), status.report().load()));
+    return new ZoneSurvey(zones, loads, configurations.members().values());
   }
 
   private static StatusReport.RestoreReport restoreReport(Restore restore) {

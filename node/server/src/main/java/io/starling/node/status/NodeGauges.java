@@ -20,6 +20,10 @@ public final class NodeGauges {
         "Segments of the cluster with too few live replicas.",
         () -> picture.totals().underReplicated());
     metrics.gauge(
+        "segments.in.too.few.zones",
+        "Segments of the cluster with two copies in one zone and none in another.",
+        () -> picture.totals().crowded());
+    metrics.gauge(
         "segments.unverified",
         "Local copies that do not yet count in a majority.",
         () -> picture.totals().unverified());

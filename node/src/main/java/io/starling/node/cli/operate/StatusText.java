@@ -5,6 +5,7 @@ import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.SegmentTotals;
 import io.starling.node.admin.StatusReport;
+import io.starling.node.admin.ZoneReport;
 import io.starling.node.text.Quantity;
 import io.starling.node.text.TextTable;
 import io.starling.storage.id.FeatureLevel;
@@ -51,6 +52,7 @@ public final class StatusText {
     out.append('\n').append(loads(report.nodes()));
     out.append(FillingText.of(report.nodes()));
     out.append('\n').append(totals(report.totals()));
+    out.append(zones(report.zones()));
     for (StatusReport.InDoubtReport each : report.inDoubt()) {
       out.append(
           "Transaction %s locks keys of segment %d until segment %d serves again%n"
@@ -169,6 +171,16 @@ public final class StatusText {
 
   private static String percent(NodeReport node, String resource) {
     return String.valueOf(Math.round(100 * node.load().utilisation(resource)));
+  }
+
+  private static String zones(List<ZoneReport> zones) {
+    StringBuilder out = new StringBuilder();
+    if (!zones.isEmpty()
+        && zones.stream().allMatch(zone -> zone.segmentsClosed() == 0 && zone.cpuWithout() <= 1)) {
+      out.append("The data and the present load would survive the loss of any one zone.\n");
+    }
+    zones.forEach(zone -> zone.warnings().forEach(text -> out.append(text).append('\n')));
+    return out.toString();
   }
 
   private static String totals(SegmentTotals totals) {

@@ -11,6 +11,7 @@ import io.starling.node.admin.ScaleReport;
 import io.starling.node.admin.SegmentTotals;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.admin.StatusSource;
+import io.starling.node.admin.ZoneReport;
 import io.starling.node.control.Controller;
 import io.starling.node.json.Json;
 import io.starling.node.rpc.PeerAction;
@@ -43,6 +44,7 @@ record Overview(StatusSource status, Controller controller, AdminAction scale, d
       List<NodeRow> nodes,
       List<AwayReport> away,
       List<MaintenanceReport> maintenance,
+      List<ZoneReport> zones,
       List<MoveReport> moves,
       @Nullable ScaleReport scale) {}
 
@@ -98,6 +100,7 @@ record Overview(StatusSource status, Controller controller, AdminAction scale, d
         report.nodes().stream().map(this::row).toList(),
         report.away(),
         report.maintenance(),
+        report.zones(),
         moves,
         scale.perform(Map.of()) instanceof Done advice
             ? Json.readUnchecked(ScaleReport.class, advice.text())
