@@ -16,7 +16,11 @@ class AilingNodeTest {
     LongStream.rangeClosed(1, 10)
         .forEach(
             seed -> {
-              Stage stage = new Stage(seed, drawn -> Stage.isPlain(drawn, 3, 4), Sabotage.NONE);
+              Stage stage =
+                  new Stage(
+                      seed,
+                      drawn -> Stage.isPlain(drawn, 3, 4) && drawn.zones() < 2,
+                      Sabotage.NONE);
               stage.open();
               Machine ailing = stage.primary(SEGMENT);
               ailing.setShortOfMemory(true);

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The simulator must find each planted bug. Those that are left out here are brought about on
- * purpose in {@link ScenarioTest}, {@link BlackoutSimulationTest}, {@code CooldownTest} or {@link
- * AbsentMemberTest}.
+ * purpose in {@link ScenarioTest}, {@link BlackoutSimulationTest}, {@code CooldownTest}, {@link
+ * ZoneSimulationTest} or {@link AbsentMemberTest}.
  */
 @Tag("long")
 class PlantedBugsTest {
@@ -39,6 +39,7 @@ class PlantedBugsTest {
 
   private static final Set<PlantedBug> PROVOKED_ELSEWHERE =
       EnumSet.of(
+          PlantedBug.BLIND_GUARD,
           PlantedBug.DISTRACTED_MEMBERS,
           PlantedBug.TRUSTED_ROLLBACK,
           PlantedBug.TWO_PROPOSALS_IN_A_BALLOT,

@@ -10,6 +10,7 @@ import io.starling.chaos.simulation.scenario.Stage;
 import io.starling.chaos.simulation.world.DiskImage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.Ailment;
+import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -32,14 +33,15 @@ class SickMachineSimulationTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aSlowNetworkCostsTheRolesAndLaterTheCopies(long seed) {
+  void aSlowNetworkCostsTheRolesButNoCopies(long seed) {
     open(seed, 4);
     machines.forEach(other -> stage.slow(sick, other, Duration.ofMillis(160)));
     assertYields(Ailment.NETWORK);
-    assertTrue(stage.latest(0).hasMember(sick.id()));
+    List<List<NodeId>> before = segments().map(Configuration::members).toList();
     stage.clients().stop();
-    stage.pass(Duration.ofSeconds(30));
-    stage.await("the evacuation", () -> segments().noneMatch(each -> each.hasMember(sick.id())));
+    stage.pass(Duration.ofSeconds(90));
+    assertEquals(before, segments().map(Configuration::members).toList());
+    assertTrue(stage.latest(0).hasMember(sick.id()));
     stage.cluster().network().heal();
     finish();
   }

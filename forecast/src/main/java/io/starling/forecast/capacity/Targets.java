@@ -5,6 +5,7 @@ import io.starling.forecast.shed.NodeView;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.SegmentView;
 import io.starling.forecast.shed.View;
+import io.starling.forecast.shed.ZoneRule;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,6 @@ final class Targets<N extends Comparable<N>> {
   private final double z;
   private final TreeMap<N, NodeView<N>> nodes = new TreeMap<>();
   private final TreeMap<N, NodeSpace> spaces = new TreeMap<>();
-  private final TreeSet<String> zones = new TreeSet<>();
   private final TreeSet<N> receiving = new TreeSet<>();
 
   Targets(Policy policy, View<N> view, CapacityInput<N> input, double z) {
@@ -33,7 +33,6 @@ final class Targets<N extends Comparable<N>> {
     for (NodeView<N> node : view.nodes()) {
       nodes.put(node.id(), node);
       if (node.accepts() && !node.distrusted()) {
-        zones.add(node.zone());
         spaces.put(node.id(), input.nodes().apply(node.id()));
       }
       if (node.movesIn() > 0) {
@@ -69,11 +68,11 @@ final class Targets<N extends Comparable<N>> {
             .filter(member -> !member.equals(view.self()))
             .map(member -> node(member).zone())
             .toList();
-    boolean zoneIsFree = !taken.containsAll(zones);
+    String own = node(view.self()).zone();
     Optional<Map.Entry<N, NodeSpace>> best =
         spaces.entrySet().stream()
             .filter(each -> accepts(node(each.getKey()), segment))
-            .filter(each -> !zoneIsFree || !taken.contains(node(each.getKey()).zone()))
+            .filter(each -> !ZoneRule.costsZone(taken, own, node(each.getKey()).zone()))
             .map(each -> Map.entry(each.getKey(), each.getValue().with(copy)))
             .filter(each -> each.getValue().utilisation(0) <= UTILISATION_MAX)
             .filter(each -> each.getValue().secondsUntilFull(z) >= lastsSecondsMin)

@@ -78,6 +78,26 @@ public final class Severities {
     return false;
   }
 
+  /**
+   * Whether the disk clearly fails.
+   *
+   * @param slowDisk whether it is the disk that makes the node slower than its peers
+   */
+  public boolean showFailingDisk(boolean slowDisk) {
+    for (int i = 0; i < bySign.length; i++) {
+      boolean ofDisk =
+          switch (Sign.ALL.get(i).name()) {
+            case Sign.DISK_LATENCY, Sign.DISK_ERRORS -> true;
+            case Sign.SLOWER_THAN_PEERS -> slowDisk;
+            default -> false;
+          };
+      if (ofDisk && bySign[i] >= CLEAR) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Of the sign with this place among {@link Sign#ALL}. */
   double at(int sign) {
     return bySign[sign];

@@ -22,6 +22,8 @@ record Sign(
     double weight,
     ToDoubleBiFunction<NodeHealth, PastFailures> value) {
   static final String SLOWER_THAN_PEERS = "slower than its peers";
+  static final String DISK_LATENCY = "disk latency";
+  static final String DISK_ERRORS = "disk errors";
 
   /** At its worst, such a sign alone outweighs what speaks for a node. */
   private static final double DECISIVE = 6;
@@ -39,8 +41,8 @@ record Sign(
           ofHealth("processor steal", 0.1, 0.6, DECISIVE, NodeHealth::processorSteal),
           ofHealth("memory", 0.85, 0.98, DECISIVE, NodeHealth::memoryUsed),
           ofHealth("garbage collector", 0.1, 0.5, DECISIVE, NodeHealth::collectorTime),
-          ofHealth("disk latency", 50, 350, DECISIVE, NodeHealth::diskLatencyMillis),
-          ofHealth("disk errors", 0, 3, DECISIVE, NodeHealth::diskErrors),
+          ofHealth(DISK_LATENCY, 50, 350, DECISIVE, NodeHealth::diskLatencyMillis),
+          ofHealth(DISK_ERRORS, 0, 3, DECISIVE, NodeHealth::diskErrors),
           ofHealth("disk space", 0.9, 0.99, DECISIVE, NodeHealth::diskUsed),
           ofHealth("loop lag", 200, 1000, SUPPORTING, NodeHealth::loopLagMillis),
           new Sign("unusual metrics", 0.5, 1, 2, (health, past) -> health.unusual()),

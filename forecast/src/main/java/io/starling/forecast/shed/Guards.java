@@ -92,7 +92,7 @@ final class Guards<N extends Comparable<N>> {
       }
     } else if (!standing.hasSpace(target, shift.load(), segment.bytes())) {
       return Verdict.TARGET_FULL;
-    } else if (isSecondInItsZone(shift, target)) {
+    } else if (costsZone(shift, target)) {
       return Verdict.ZONE_TAKEN;
     }
     if (!endsOverload && isOneKey(shift, target)) {
@@ -117,30 +117,15 @@ final class Guards<N extends Comparable<N>> {
     return load.cpu() * count > all.cpu() || load.network() * count > all.network();
   }
 
-  private boolean isSecondInItsZone(Shift<N> shift, int target) {
-    String zone = standing.node(target).zone();
-    boolean second = false;
-    for (int member : shift.members()) {
-      second |= member != standing.self() && standing.node(member).zone().equals(zone);
-    }
-    return second && someZoneIsFree(shift);
-  }
-
-  private boolean someZoneIsFree(Shift<N> shift) {
-    List<String> used = new ArrayList<>();
+  private boolean costsZone(Shift<N> shift, int target) {
+    List<String> others = new ArrayList<>(shift.members().length);
     for (int member : shift.members()) {
       if (member != standing.self()) {
-        used.add(standing.node(member).zone());
+        others.add(standing.node(member).zone());
       }
     }
-    for (int i = 0; i < standing.size(); i++) {
-      NodeView<N> node = standing.node(i);
-      boolean usable = i == standing.self() || (node.accepts() && !node.distrusted());
-      if (usable && !used.contains(node.zone())) {
-        return true;
-      }
-    }
-    return false;
+    return ZoneRule.costsZone(
+        others, standing.node(standing.self()).zone(), standing.node(target).zone());
   }
 
   /** A hot key makes any node as busy; unless that node is so large that the trouble ends there. */

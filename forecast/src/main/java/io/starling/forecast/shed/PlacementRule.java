@@ -53,6 +53,7 @@ public final class PlacementRule<N extends Comparable<N>> {
         present,
         new Leavers<>(gone, List.of()),
         live,
+        List.of(),
         (segment, kept, nodes, isMissing) -> Rendezvous.ranked(segment, nodes, hash));
   }
 
@@ -90,10 +91,27 @@ public final class PlacementRule<N extends Comparable<N>> {
       Leavers<N> leavers,
       SortedMap<N, Site> sites,
       SortedMap<Integer, List<N>> refusedBy) {
+    return desired(present, live, List.of(), leavers, sites, refusedBy);
+  }
+
+  /**
+   * The same, when some nodes are far or slow.
+   *
+   * @param backupsOnly nodes besides the live ones. They lead nothing, and get a copy only if no
+   *     live node in as good a zone can take it.
+   */
+  public SortedMap<Integer, Placement<N>> desired(
+      SortedMap<Integer, List<N>> present,
+      List<N> live,
+      List<N> backupsOnly,
+      Leavers<N> leavers,
+      SortedMap<N, Site> sites,
+      SortedMap<Integer, List<N>> refusedBy) {
     return desired(
         present,
         leavers,
         live,
+        backupsOnly,
         (segment, kept, nodes, isMissing) -> {
           List<N> able = nodes.stream().filter(node -> hasRoom(sites.get(node))).toList();
           List<N> atEase = able.stream().filter(node -> hasMemory(sites.get(node))).toList();
@@ -103,7 +121,9 @@ public final class PlacementRule<N extends Comparable<N>> {
               refusedBy.getOrDefault(segment, List.of()),
               otherZonesFirst(
                   kept,
-                  Rendezvous.ranked(segment, chosen, hash, node -> size(sites.get(node))),
+                  lastly(
+                      backupsOnly,
+                      Rendezvous.ranked(segment, chosen, hash, node -> size(sites.get(node)))),
                   sites));
         });
   }
@@ -149,12 +169,14 @@ public final class PlacementRule<N extends Comparable<N>> {
       SortedMap<Integer, List<N>> present,
       Leavers<N> leavers,
       List<N> live,
+      List<N> backupsOnly,
       Preference<N> preference) {
+    List<N> holders = Stream.concat(live.stream(), backupsOnly.stream()).toList();
     TreeMap<N, Integer> primaries = new TreeMap<>();
     TreeMap<Integer, Placement<N>> desired = new TreeMap<>();
     present.forEach(
         (segment, members) -> {
-          List<N> wanted = wantedMembers(segment, members, live, leavers, preference);
+          List<N> wanted = wantedMembers(segment, members, live, holders, leavers, preference);
           N primary = leastLoaded(segment, wanted, live, primaries);
           if (primary != null) {
             primaries.merge(primary, 1, Integer::sum);
@@ -169,7 +191,12 @@ public final class PlacementRule<N extends Comparable<N>> {
    * would be needed for a majority, which is worse than one alone.
    */
   private List<N> wantedMembers(
-      int segment, List<N> members, List<N> live, Leavers<N> leavers, Preference<N> preference) {
+      int segment,
+      List<N> members,
+      List<N> live,
+      List<N> holders,
+      Leavers<N> leavers,
+      Preference<N> preference) {
     List<N> kept = new ArrayList<>(members);
     if (!kept.removeIf(leavers::leaves) && kept.size() >= replicas) {
       return members;
@@ -179,7 +206,7 @@ public final class PlacementRule<N extends Comparable<N>> {
         preference.order(
             segment,
             kept,
-            live.stream().filter(node -> !members.contains(node)).toList(),
+            holders.stream().filter(node -> !members.contains(node)).toList(),
             shrinks || members.size() < replicas);
     int available = Math.min(replicas, kept.size() + candidates.size());
     int size = available % 2 == 0 ? available - 1 : available;
@@ -188,7 +215,7 @@ public final class PlacementRule<N extends Comparable<N>> {
       wanted.addAll(candidates.subList(0, size - kept.size()));
       return wanted;
     }
-    List<N> fewer = shrinks ? fewer(segment, kept, live, candidates) : List.of();
+    List<N> fewer = shrinks ? fewer(segment, kept, live, holders, candidates) : List.of();
     return fewer.isEmpty() ? replaceSome(members, leavers, candidates) : fewer;
   }
 
@@ -204,11 +231,19 @@ public final class PlacementRule<N extends Comparable<N>> {
     return wanted;
   }
 
-  /** The largest odd number of live members, those kept first; none if there is not even one. */
-  private List<N> fewer(int segment, List<N> kept, List<N> live, List<N> candidates) {
+  /**
+   * The largest odd number of members that are there, those kept first; none if there is not even
+   * one. One that can lead goes before all.
+   */
+  private List<N> fewer(
+      int segment, List<N> kept, List<N> live, List<N> holders, List<N> candidates) {
     List<N> able = new ArrayList<>();
-    Rendezvous.ranked(segment, kept, hash).stream().filter(live::contains).forEach(able::add);
+    Rendezvous.ranked(segment, kept, hash).stream().filter(holders::contains).forEach(able::add);
     able.addAll(candidates);
+    able.stream()
+        .filter(live::contains)
+        .findFirst()
+        .ifPresent(leader -> able.addFirst(able.remove(able.indexOf(leader))));
     int available = Math.min(replicas, able.size());
     return able.subList(0, available % 2 == 0 ? Math.max(0, available - 1) : available);
   }

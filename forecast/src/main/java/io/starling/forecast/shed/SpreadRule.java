@@ -48,7 +48,21 @@ public final class SpreadRule<N extends Comparable<N>> {
       SortedMap<N, Site> sites,
       SortedSet<N> hollow,
       ToIntFunction<N> rolesMax) {
-    Counts counts = new Counts(present, sites, rolesMax);
+    return steps(present, sites, List.of(), hollow, rolesMax);
+  }
+
+  /**
+   * The same, when some nodes lead nothing.
+   *
+   * @param backupsOnly the sites that have a share of the copies, but not of the primary roles
+   */
+  public SortedMap<Integer, Placement<N>> steps(
+      SortedMap<Integer, Placement<N>> present,
+      SortedMap<N, Site> sites,
+      List<N> backupsOnly,
+      SortedSet<N> hollow,
+      ToIntFunction<N> rolesMax) {
+    Counts counts = new Counts(present, sites, backupsOnly, rolesMax);
     TreeMap<Integer, Placement<N>> after = new TreeMap<>(present);
     for (N node : hollow) {
       for (int segment : Rendezvous.preferring(hash.applyAsLong(node), present.keySet())) {
@@ -60,6 +74,15 @@ public final class SpreadRule<N extends Comparable<N>> {
     }
     after.entrySet().removeIf(each -> each.getValue().equals(present.get(each.getKey())));
     return after;
+  }
+
+  /** Whether every node has its share of the copies, to within a twentieth or one copy. */
+  public boolean isEven(SortedMap<Integer, Placement<N>> present, SortedMap<N, Site> sites) {
+    Counts counts = new Counts(present, sites, List.of(), node -> 0);
+    return counts.fairCopies.entrySet().stream()
+        .allMatch(
+            fair ->
+                Math.abs(counts.copiesAbove(fair.getKey())) <= Math.max(1, fair.getValue() / 20));
   }
 
   /** Where a segment goes to fill a node; where it is if that is not its turn. */
@@ -105,7 +128,10 @@ public final class SpreadRule<N extends Comparable<N>> {
     for (N member : now.members()) {
       if (!member.equals(primary)
           && counts.mayGiveCopy(member)
-          && keepsZones(now.members(), member, node, sites)
+          && !ZoneRule.costsZone(
+              otherZones(now.members(), member, sites),
+              zone(sites.get(member)),
+              zone(sites.get(node)))
           && (best == null || isBetterDonor(now.members(), member, best, counts, sites))) {
         best = member;
       }
@@ -123,24 +149,18 @@ public final class SpreadRule<N extends Comparable<N>> {
 
   private static <N extends Comparable<N>> boolean sharesZone(
       List<N> members, N member, SortedMap<N, Site> sites) {
-    return isTaken(zone(sites.get(member)), members, member, sites);
+    return otherZones(members, member, sites).contains(zone(sites.get(member)));
   }
 
-  /** Whether the members are in as many zones as before when one gives its copy to another node. */
-  private static <N extends Comparable<N>> boolean keepsZones(
-      List<N> members, N from, N to, SortedMap<N, Site> sites) {
-    return !isTaken(zone(sites.get(to)), members, from, sites) || sharesZone(members, from, sites);
-  }
-
-  /** Whether any member but one is in a zone. */
-  private static <N extends Comparable<N>> boolean isTaken(
-      String zone, List<N> members, N but, SortedMap<N, Site> sites) {
+  private static <N extends Comparable<N>> List<String> otherZones(
+      List<N> members, N but, SortedMap<N, Site> sites) {
+    List<String> zones = new ArrayList<>(members.size());
     for (N member : members) {
-      if (!member.equals(but) && zone(sites.get(member)).equals(zone)) {
-        return true;
+      if (!member.equals(but)) {
+        zones.add(zone(sites.get(member)));
       }
     }
-    return false;
+    return zones;
   }
 
   private static String zone(@Nullable Site site) {
@@ -162,6 +182,7 @@ public final class SpreadRule<N extends Comparable<N>> {
     Counts(
         SortedMap<Integer, Placement<N>> present,
         SortedMap<N, Site> sites,
+        List<N> backupsOnly,
         ToIntFunction<N> rolesMax) {
       this.rolesMax = rolesMax;
       long all = 0;
@@ -170,12 +191,12 @@ public final class SpreadRule<N extends Comparable<N>> {
         roles.merge(placement.primary(), 1, Integer::sum);
         all += placement.members().size();
       }
-      double size = sites.values().stream().mapToDouble(Site::size).sum();
-      for (N node : sites.keySet()) {
-        double share = sites.get(node).size() / size;
-        fairCopies.put(node, Math.min(present.size(), share * all));
-        fairRoles.put(node, share * present.size());
-      }
+      ZoneShares shares = new ZoneShares(sites, present.size(), replicas, all);
+      sites.forEach((node, site) -> fairCopies.put(node, shares.copiesOf(site)));
+      TreeMap<N, Site> leaders = new TreeMap<>(sites);
+      backupsOnly.forEach(leaders::remove);
+      double size = leaders.values().stream().mapToDouble(Site::size).sum();
+      leaders.forEach((node, site) -> fairRoles.put(node, site.size() / size * present.size()));
     }
 
     void change(Placement<N> from, Placement<N> to) {

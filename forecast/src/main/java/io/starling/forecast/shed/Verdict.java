@@ -24,7 +24,7 @@ public enum Verdict {
   TARGET_TOO_BUSY("the target is at least as busy, or over its own threshold"),
   TARGET_NO_RELIEF("the move is urgent, but the target is busier than average or too distant"),
   TARGET_OVERFILLED("the move would overload the target"),
-  ZONE_TAKEN("that zone already has a replica, and another zone has capacity"),
+  ZONE_TAKEN("the move would leave the segment in fewer zones"),
   ALREADY_MOVING("a move of the segment is in progress or planned"),
   NO_RISK_ON_ARRIVAL("no overload that moves can avoid is likely when this move would finish"),
   DEFERRED(

@@ -40,6 +40,16 @@ public final class ZoneRule<N extends Comparable<N>> {
     return taken < zonesOfCopies.size() && taken < zones;
   }
 
+  /** Whether copies are in fewer zones after a move than before it. */
+  public static boolean costsZone(Collection<String> before, Collection<String> after) {
+    return after.stream().distinct().count() < before.stream().distinct().count();
+  }
+
+  /** The same for a move of one copy, given the zones of the others. */
+  public static boolean costsZone(Collection<String> others, String from, String to) {
+    return others.contains(to) && !others.contains(from);
+  }
+
   /**
    * Where a segment is better off; empty if it is well where it is, or no zone without a copy has a
    * node for it.

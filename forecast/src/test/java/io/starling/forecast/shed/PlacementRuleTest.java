@@ -54,6 +54,22 @@ class PlacementRuleTest {
     desired.values().forEach(p -> assertEquals(List.of("a", "b", "d"), p.members()));
   }
 
+  @Test
+  void aForcedDrainKeepsTheCopiesOfNodesThatLeadNothing() {
+    var desired =
+        new PlacementRule<String>(5, String::hashCode)
+            .desired(
+                allOn(List.of("a", "b", "c", "d", "e")),
+                List.of("a"),
+                List.of("b", "c", "d"),
+                new PlacementRule.Leavers<>(List.of(), List.of("e")),
+                new TreeMap<>(),
+                new TreeMap<>());
+    assertEquals(SEGMENTS, desired.size());
+    desired.values().forEach(p -> assertEquals(3, p.members().size()));
+    desired.values().forEach(p -> assertEquals("a", p.primary()));
+  }
+
   /** As when fewer copies are wanted than before. */
   @Test
   void replacesAMemberThatIsGoneFromAGroupThatIsTooLarge() {

@@ -127,7 +127,7 @@ class SpreadRuleTest {
     sites.put("node1", new Site("zone0", 1, true));
     SortedMap<Integer, Placement<String>> steps =
         rule.steps(onTheFirst(3, 90), sites, hollow("node3"), node -> 0);
-    assertEquals(54, steps.size());
+    assertEquals(60, steps.size(), "a third of what the largest zone may not hold");
     steps.values().forEach(step -> assertTrue(step.members().contains("node2"), step::toString));
   }
 

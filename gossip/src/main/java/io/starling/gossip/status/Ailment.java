@@ -18,7 +18,7 @@ public enum Ailment {
     return text;
   }
 
-  /** Whether the fault is in the machine itself, and so a sign of its failure. */
+  /** Whether the machine itself answers slowly. */
   public boolean isSlowness() {
     return this != NONE && this != LINK;
   }

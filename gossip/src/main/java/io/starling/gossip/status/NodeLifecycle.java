@@ -18,7 +18,10 @@ public enum NodeLifecycle {
   AILS,
   /** Forced drain: like {@link #DRAINS}, but a replica that fits nowhere else is dropped. */
   EVACUATES,
-  /** Has an {@link Ailment}: hands over its primary roles at once, and keeps its replicas. */
+  /**
+   * Has an {@link Ailment}: hands over its primary roles at once. It keeps its replicas, and takes
+   * those that a segment lacks or that add a zone.
+   */
   YIELDS;
 
   /** Whether the node has chosen it by its health, and no operator. */
@@ -26,9 +29,14 @@ public enum NodeLifecycle {
     return this == AILS || this == YIELDS;
   }
 
-  /** Whether nothing new is placed on it. */
+  /** Whether it takes no primary roles, and no load. */
   public boolean isLeaving() {
     return this != STAYS;
+  }
+
+  /** Whether it accepts the copies that segments need. */
+  public boolean takesCopies() {
+    return this == STAYS || this == YIELDS;
   }
 
   /** Whether its copies go elsewhere. */

@@ -49,6 +49,7 @@ public enum Invariant {
   I44("with isolate-mset, two MSETs whose outcomes are known leave no mix"),
   I45("a node disowns its copies only if its disk was rolled back"),
   I46("a clock that was found wrong never sets the time, and nodes that meet use one time"),
+  I47("only a death, a drain, a stop or a failing disk costs a segment a zone"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

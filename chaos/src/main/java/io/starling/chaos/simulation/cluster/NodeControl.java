@@ -71,6 +71,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   private final SimulatedLoad load;
   private final ControllerSettings settings;
   private final Controller controller;
+  private final ZoneWatch zones;
   private List<NodeStatus> statuses = List.of();
   private NodeLifecycle ordered = NodeLifecycle.STAYS;
   private int traced;
@@ -90,6 +91,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
     this.peers = peers;
     this.shard = shard;
     this.pings = pings;
+    this.zones = new ZoneWatch(context.post()::zoneOf);
     this.configurations =
         new KnownConfigurations(character.layout().segmentCount(), context.queue()::nowNanos);
     this.exchange =
@@ -131,10 +133,39 @@ final class NodeControl implements ControllerInput, ControllerOutput {
       ordered = machine.leave();
       controller.placement().leave(ordered);
     }
+    zones.tick(members().stream().map(Member::nodeId).filter(this::isSound).toList());
     controller.tick(machine.now());
     List<DecisionLog.Entry> entries = controller.balancer().log().entries();
     entries.stream().skip(traced).forEach(entry -> trace(entry.segment(), entry.what()));
     traced = entries.size();
+  }
+
+  private boolean isSound(NodeId node) {
+    NodeLifecycle lifecycle = controller.placement().leaveOf(node);
+    boolean slowDisk =
+        node.equals(machine.id())
+            ? controller.health().ailment() == Ailment.DISK
+            : statuses.stream()
+                .anyMatch(
+                    it ->
+                        it.nodeId().equals(node) && it.report().health().ailment() == Ailment.DISK);
+    return lifecycle.takesCopies() || (lifecycle == NodeLifecycle.AILS && !slowDisk);
+  }
+
+  /** Moves by an operator or a script, and forced drains, may cost any zone. */
+  private void checkZones(int segment, TargetConfiguration target) {
+    Configuration from = configurations.of(segment);
+    List<NodeId> to = target.placement().members();
+    if (from != null
+        && from.epoch() == target.epoch()
+        && !from.members().equals(to)
+        && !hasHeardOfForce()
+        && controller
+            .decided(segment)
+            .filter(it -> it.kind() != MoveKind.MANUAL && it.placement().members().equals(to))
+            .isPresent()) {
+      zones.moves(from, to);
+    }
   }
 
   private void trace(int segment, String text) {
@@ -172,7 +203,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
 
   @Override
   public List<Member> members() {
-    return peers.members(machine.now().monotonicNanos());
+    return context.sabotage().members(peers.members(machine.now().monotonicNanos()));
   }
 
   @Override
@@ -238,7 +269,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
 
   @Override
   public OwnMachine sampleMachine() {
-    return new OwnMachine(machine.disk().takeLongestSyncNanos() / 1_000_000, false, false);
+    return new OwnMachine(OwnMachine.millisOf(machine.disk().takeLongestSyncNanos()), false, false);
   }
 
   @Override
@@ -299,6 +330,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
 
   @Override
   public void setTargets(SortedMap<Integer, TargetConfiguration> targets) {
+    targets.forEach(this::checkZones);
     TreeMap<Integer, TargetConfiguration> applied = new TreeMap<>(targets);
     applied.replaceAll((segment, target) -> context.sabotage().aim(target));
     shard.setTargets(applied, machine.now());

@@ -9,6 +9,7 @@ import io.starling.gossip.assignment.AssignmentMessage;
 import io.starling.gossip.assignment.AssignmentOutput;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.HealthReport;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.control.maintenance.MaintenanceStatus;
@@ -412,6 +413,10 @@ public final class NodeProcess {
   /** What this node says of its own health. */
   public HealthReport health() {
     return control.controller().health();
+  }
+
+  public NodeLifecycle lifecycle() {
+    return control.controller().placement().own();
   }
 
   LeaseWatch leases() {

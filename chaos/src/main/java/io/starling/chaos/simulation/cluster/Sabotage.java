@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.cluster;
 
+import io.starling.gossip.membership.Member;
 import io.starling.node.command.Command;
 import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
@@ -17,6 +18,7 @@ import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,11 @@ public interface Sabotage {
   /** Where a primary is told to bring its segment. */
   default TargetConfiguration aim(TargetConfiguration meant) {
     return meant;
+  }
+
+  /** The members as a node's controller sees them. */
+  default List<Member> members(List<Member> real) {
+    return real;
   }
 
   /** Whether a process knows that one before it may have lent leases. */

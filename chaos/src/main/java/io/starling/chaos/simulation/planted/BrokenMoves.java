@@ -2,6 +2,7 @@ package io.starling.chaos.simulation.planted;
 
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.forecast.shed.Placement;
+import io.starling.gossip.membership.Member;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
@@ -27,6 +28,25 @@ final class BrokenMoves {
           message instanceof LearnerReport it && it.state() == State.EQUAL
               ? new LearnerReport(it.segment(), it.epoch(), it.term(), State.STAGED)
               : message);
+    }
+  }
+
+  /** Controllers take all nodes to be in one zone. */
+  static final class KnowsNoZones implements Sabotage {
+    @Override
+    public List<Member> members(List<Member> real) {
+      return real.stream()
+          .map(
+              it ->
+                  new Member(
+                      it.nodeId(),
+                      it.incarnation(),
+                      it.address(),
+                      it.clientPort(),
+                      it.clusterPort(),
+                      it.adminPort(),
+                      ""))
+          .toList();
     }
   }
 

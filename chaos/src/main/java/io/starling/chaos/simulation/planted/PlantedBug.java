@@ -439,7 +439,9 @@ public enum PlantedBug {
   UNGROUPED_TAG(
       List.of(I17, I18, I19, Invariant.I38),
       "a node matches groups against the whole of a tagged key",
-      BrokenRerouting::overlooksTags);
+      BrokenRerouting::overlooksTags),
+  BLIND_GUARD(
+      List.of(Invariant.I47), "the guard of moves knows no zones", BrokenMoves.KnowsNoZones::new);
 
   @SuppressWarnings("ImmutableEnumChecker") // From List.of.
   private final List<Invariant> breaks;

@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,7 +198,7 @@ public final class Controller {
       output.setNeighbours(Member.neighboursOf(settings.self(), input.members()));
     }
     List<SegmentSnapshot> segments = input.segments();
-    if (!due && segments.size() > FREQUENT_ROUNDS_SEGMENTS_MAX && !placement.own().isLeaving()) {
+    if (!due && segments.size() > FREQUENT_ROUNDS_SEGMENTS_MAX && !isHandingOver()) {
       startQueued(now);
       return;
     }
@@ -211,6 +212,13 @@ public final class Controller {
     if (mover.movesIn() > 0) {
       load.receivingCopy();
     }
+  }
+
+  private boolean isHandingOver() {
+    NodeLifecycle own = placement.own();
+    return own == NodeLifecycle.YIELDS
+        ? input.configurations().primariesOf(settings.self()) > 0
+        : own.isLeaving();
   }
 
   private void measure() {
@@ -270,7 +278,7 @@ public final class Controller {
       balancer.decide(balancerInput(), required.requests(), now.monotonicNanos(), now.wallMillis());
     }
     knownNodes = statuses.size();
-    return balancer.wanted(required.requests());
+    return required.guarded(balancer.wanted(required.requests()));
   }
 
   private void migrate(
@@ -287,8 +295,8 @@ public final class Controller {
               }
             });
     mover.observe(InputViews.progress(segments), nanos);
-    mover.want(wanted, staying::contains);
-    mover.tick(admission(), nanos);
+    mover.want(wanted, staying::contains, liveNodes(NodeLifecycle::takesCopies)::contains);
+    mover.tick(admission(segments), nanos);
     migrations.look(
         MoveSurvey.of(settings.self(), wanted, segments, mover.views(), mover.probations()),
         balancer.isPaused(),
@@ -358,7 +366,14 @@ public final class Controller {
 
   /** The live nodes that are not leaving. */
   public List<NodeId> stayingNodes() {
-    return input.members().stream().map(Member::nodeId).filter(this::stays).toList();
+    return liveNodes(lifecycle -> !lifecycle.isLeaving());
+  }
+
+  private List<NodeId> liveNodes(Predicate<NodeLifecycle> which) {
+    return input.members().stream()
+        .map(Member::nodeId)
+        .filter(node -> which.test(placement.leaveOf(node)))
+        .toList();
   }
 
   /** This node's failure risk. Thread-safe. */
@@ -416,16 +431,17 @@ public final class Controller {
     return !placement.leaveOf(node).isLeaving();
   }
 
-  private AdmissionState admission() {
+  private AdmissionState admission(List<SegmentSnapshot> segments) {
     return new AdmissionState(
-        placement.own().isLeaving(),
-        load.isBusy(settings.policy().nodeThreshold()),
+        !placement.own().takesCopies(),
+        placement.own().isLeaving() || load.isBusy(settings.policy().nodeThreshold()),
         reserve().bytes(),
         input.freeDiskBytes(),
         input.statuses().stream()
             .filter(status -> status.report().load().isSaturated())
             .map(NodeStatus::nodeId)
-            .toList());
+            .toList(),
+        offer -> required.freeMemoryFor(offer, segments));
   }
 
   private Reserve reserve() {

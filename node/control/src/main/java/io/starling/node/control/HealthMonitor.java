@@ -10,6 +10,8 @@ import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.Resources;
 import io.starling.node.control.health.AilmentWatch;
+import io.starling.node.control.health.DiskTrend;
+import io.starling.node.control.health.Evacuation;
 import io.starling.node.control.health.FailureWatch;
 import io.starling.node.control.health.Symptoms;
 import io.starling.node.control.placement.PlacementReconciler;
@@ -20,6 +22,7 @@ import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.storage.id.NodeId;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -35,7 +38,9 @@ final class HealthMonitor {
   private final ControllerOutput output;
   private final FailureWatch watch;
   private final AilmentWatch ailments = new AilmentWatch();
+  private final DiskTrend disk = new DiskTrend();
   private final RecentValues syncMillis = new RecentValues(SYNC_SAMPLES);
+  private long symptomSyncMillis;
   private FailureModel saved;
   private AilingNodes ailing = AilingNodes.NONE;
   private volatile HealthReport report = HealthReport.SOUND;
@@ -57,6 +62,7 @@ final class HealthMonitor {
   void measure(ControllerInput input, LoadMonitor load, boolean receivesCopy, Now now) {
     OwnMachine machine = input.sampleMachine();
     syncMillis.add(machine.longestSyncMillis());
+    disk.observe(machine.longestSyncMillis());
     Resources used = load.load().used();
     Vitals vitals =
         new Vitals((float) used.cpu(), (float) used.network(), Math.max(0, syncMillis.median()));
@@ -65,22 +71,28 @@ final class HealthMonitor {
         input.statuses().stream()
             .anyMatch(each -> each.nodeId().equals(self) && each.report().load().isSaturated());
     Ailment before = ailments.ailment();
-    ailments.observe(
+    Symptoms symptoms =
         new Symptoms(
             self,
             vitals,
             saturated || machine.warmingUp(),
             receivesCopy || machine.checkpointing(),
             peers,
-            input.statuses()),
-        now.monotonicNanos());
+            input.statuses());
+    ailments.observe(symptoms, now.monotonicNanos());
     if (ailments.ailment() != before) {
       output.ails(ailments.ailment());
     }
+    symptomSyncMillis =
+        symptoms.ailment() == Ailment.DISK ? vitals.syncMillis() : symptomSyncMillis;
+    boolean diskFails =
+        ailments.ailment() == Ailment.DISK
+            && ailments.isSlow(now.monotonicNanos())
+            && disk.isWorse(symptomSyncMillis);
     PastFailures past = input.pastFailures(now);
     for (NodeHealth sample : input.sampleHealth(load, now)) {
       Severities signs = Severities.of(sample, past);
-      watch.observe(ailments.isSlow(now.monotonicNanos()) ? signs.slowerThanPeers() : signs);
+      watch.observe(diskFails ? signs.slowerThanPeers() : signs);
     }
     cutOff = ailments.cutOff();
     report =
@@ -103,9 +115,10 @@ final class HealthMonitor {
 
   /** Compares the risks of all nodes, and starts or ends the evacuation of this one. */
   void forecast(List<NodeStatus> statuses, boolean paused, Now now) {
+    placement.guard().failingDisks(failingDisks(statuses));
     boolean degraded =
         watch
-            .evacuee(statuses, placement.away().keySet(), now.wallMillis() / 1000)
+            .evacuee(statuses, placement.awaitedBy(self), now.wallMillis() / 1000)
             .filter(self::equals)
             .isPresent();
     if (watch.model() != saved) {
@@ -127,11 +140,24 @@ final class HealthMonitor {
     tellDataPlane(statuses, now);
   }
 
+  private SortedSet<NodeId> failingDisks(List<NodeStatus> statuses) {
+    TreeSet<NodeId> nodes = new TreeSet<>();
+    for (NodeStatus status : statuses) {
+      if (Evacuation.hasFailingDisk(healthOf(status))) {
+        nodes.add(status.nodeId());
+      }
+    }
+    return nodes;
+  }
+
+  private HealthReport healthOf(NodeStatus status) {
+    return status.nodeId().equals(self) ? report : status.report().health();
+  }
+
   private void tellDataPlane(List<NodeStatus> statuses, Now now) {
     TreeSet<NodeId> nodes = new TreeSet<>();
     for (NodeStatus status : statuses) {
-      HealthReport health = status.nodeId().equals(self) ? report : status.report().health();
-      if (health.ailment() != Ailment.NONE) {
+      if (healthOf(status).ailment() != Ailment.NONE) {
         nodes.add(status.nodeId());
       }
     }

@@ -9,4 +9,9 @@ package io.starling.node.control;
  */
 public record OwnMachine(long longestSyncMillis, boolean checkpointing, boolean warmingUp) {
   public static final OwnMachine QUIET = new OwnMachine(0, false, false);
+
+  /** Rounds up, since 0 means that there was no sync. */
+  public static long millisOf(long syncNanos) {
+    return Math.ceilDiv(syncNanos, 1_000_000);
+  }
 }

@@ -5,6 +5,7 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
+import io.starling.node.control.migration.MigrationMessage.Offer;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.placement.KnownSites;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The placements that replica count, zones and departures require, whatever the load. */
 final class RequiredMoves {
+  private final ControllerInput input;
   private final PlacementReconciler placement;
   private @Nullable Basis basis;
   private SortedMap<Integer, MigrationRequest> requests = Collections.emptySortedMap();
@@ -29,6 +31,7 @@ final class RequiredMoves {
       List<NodeId> leaving) {}
 
   RequiredMoves(ControllerSettings settings, ControllerInput input) {
+    this.input = input;
     this.placement = newPlacement(settings, input);
   }
 
@@ -39,6 +42,43 @@ final class RequiredMoves {
   /** The result of the last {@link #update}, by segment. */
   SortedMap<Integer, MigrationRequest> requests() {
     return requests;
+  }
+
+  /** Puts the required placement in place of each decision that would cost its segment a zone. */
+  @SuppressWarnings("ReferenceEquality") // Without decisions, the balancer returns the same map.
+  SortedMap<Integer, MigrationRequest> guarded(SortedMap<Integer, MigrationRequest> wanted) {
+    if (wanted == requests) {
+      return wanted;
+    }
+    TreeMap<Integer, MigrationRequest> allowed = new TreeMap<>(wanted);
+    requests.forEach(
+        (segment, required) -> {
+          MigrationRequest decision = wanted.getOrDefault(segment, required);
+          if (decision.kind() != MoveKind.MANUAL
+              && !placement
+                  .guard()
+                  .keepsZones(required.placement().members(), decision.placement().members())) {
+            allowed.put(segment, required);
+          }
+        });
+    return allowed;
+  }
+
+  /** The bytes of memory that the guard leaves for an offered copy beside the present ones. */
+  double freeMemoryFor(Offer offer, List<SegmentSnapshot> segments) {
+    Configuration known = input.configurations().of(offer.segment());
+    double limit =
+        placement
+            .guard()
+            .memoryFor(
+                offer.kind(), known == null ? List.of() : known.members(), input.memoryLimit());
+    return Double.isInfinite(limit)
+        ? limit
+        : limit
+            - segments.stream()
+                .filter(each -> each.configuration().segment() != offer.segment())
+                .mapToLong(SegmentSnapshot::bytes)
+                .sum();
   }
 
   /** Returns false if nothing that the placements depend on has changed. */
@@ -60,12 +100,22 @@ final class RequiredMoves {
       Placement<NodeId> target = desired.get(current.segment());
       if (target != null) {
         MoveKind kind =
-            Collections.disjoint(current.members(), leaving) ? MoveKind.FILL : MoveKind.DRAIN;
+            leaving.stream().anyMatch(node -> isLeftBy(node, current, target))
+                ? MoveKind.DRAIN
+                : MoveKind.FILL;
         required.put(current.segment(), new MigrationRequest(target, kind, segment.bytes()));
       }
     }
     requests = required;
     return true;
+  }
+
+  /** A far or slow backup that stays does not turn a repair into a drain. */
+  private boolean isLeftBy(NodeId leaving, Configuration current, Placement<NodeId> target) {
+    return current.hasMember(leaving)
+        && (!placement.leaveOf(leaving).isForHealth()
+            || current.primary().equals(leaving)
+            || !target.members().contains(leaving));
   }
 
   private static PlacementReconciler newPlacement(

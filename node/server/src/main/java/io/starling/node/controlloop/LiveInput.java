@@ -19,7 +19,6 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The controller's input on a real node. */
 record LiveInput(
@@ -111,7 +110,7 @@ record LiveInput(
   @Override
   public OwnMachine sampleMachine() {
     return new OwnMachine(
-        TimeUnit.NANOSECONDS.toMillis(node.disk().thread().takeLongestSyncNanos()),
+        OwnMachine.millisOf(node.disk().thread().takeLongestSyncNanos()),
         node.disk().isCheckpointing(),
         node.scratch().isUnderWay());
   }

@@ -3,6 +3,7 @@ package io.starling.node.control.balance;
 import io.starling.forecast.growth.SizeForecast;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.node.load.NodeLoad;
@@ -68,6 +69,17 @@ public record BalancerInput(
       }
     }
     return false;
+  }
+
+  /** Whether a node is there and holds copies, but leads nothing because of its health. */
+  boolean isBackupOnly(Peer peer) {
+    return !peer.stays()
+        && report(peer.id()).filter(each -> each.leave().isForHealth()).isPresent();
+  }
+
+  /** Whether a node has handed over its primary roles, but still takes copies. */
+  boolean yields(NodeId node) {
+    return report(node).filter(each -> each.leave() == NodeLifecycle.YIELDS).isPresent();
   }
 
   /** The latest report of a node, by linear search. */

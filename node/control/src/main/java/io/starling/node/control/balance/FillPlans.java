@@ -6,6 +6,7 @@ import io.starling.forecast.shed.SpreadRule;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.storage.id.NodeId;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +29,11 @@ public final class FillPlans {
   /**
    * @param rolesMax the nodes to fill, and how many primary roles each may have
    */
-  record Input(int replicas, SortedMap<NodeId, Site> sites, SortedMap<NodeId, Integer> rolesMax) {}
+  record Input(
+      int replicas,
+      SortedMap<NodeId, Site> sites,
+      List<NodeId> backupsOnly,
+      SortedMap<NodeId, Integer> rolesMax) {}
 
   /** The counts of a snapshot. They are valid until any caller passes another. */
   @SuppressWarnings("ReferenceEquality") // An equal snapshot is merely counted again.
@@ -41,9 +46,20 @@ public final class FillPlans {
   }
 
   /** The new placements by segment, in a map that the caller may modify. */
-  @SuppressWarnings("ReferenceEquality") // An equal snapshot is merely planned again.
   synchronized SortedMap<Integer, Placement<NodeId>> steps(
       SortedMap<Integer, Configuration> configurations, Input input) {
+    load(configurations);
+    return new TreeMap<>(plans.computeIfAbsent(input, this::plan));
+  }
+
+  /** Whether every site has about its share of the copies. */
+  synchronized boolean isEven(SortedMap<Integer, Configuration> configurations, Input input) {
+    load(configurations);
+    return new SpreadRule<>(input.replicas, NodeId::low).isEven(present, input.sites);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // An equal snapshot is merely planned again.
+  private void load(SortedMap<Integer, Configuration> configurations) {
     if (planned != configurations || plans.size() >= PLANS_MAX) {
       planned = configurations;
       plans.clear();
@@ -52,7 +68,6 @@ public final class FillPlans {
           (segment, known) ->
               present.put(segment, new Placement<>(known.primary(), known.members())));
     }
-    return new TreeMap<>(plans.computeIfAbsent(input, this::plan));
   }
 
   private SortedMap<Integer, Placement<NodeId>> plan(Input input) {
@@ -60,6 +75,7 @@ public final class FillPlans {
         .steps(
             present,
             input.sites,
+            input.backupsOnly,
             new TreeSet<>(input.rolesMax.keySet()),
             node -> input.rolesMax.getOrDefault(node, 0));
   }

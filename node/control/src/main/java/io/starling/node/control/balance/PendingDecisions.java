@@ -101,13 +101,11 @@ final class PendingDecisions {
     if (bySegment.isEmpty()) {
       return List.of();
     }
-    bySegment
-        .values()
-        .removeIf(decision -> !decision.isManual() && !around.stays(decision.target()));
+    bySegment.values().removeIf(decision -> !decision.isManual() && !isPossible(decision, around));
 
     bySegment.forEach(
         (segment, decision) -> {
-          if (!around.stays(decision.target())) {
+          if (!isPossible(decision, around)) {
             resting.add(segment);
           }
         });
@@ -117,6 +115,16 @@ final class PendingDecisions {
             .toList();
     bySegment.values().removeAll(overdue);
     return overdue;
+  }
+
+  /** A node that yields still takes a copy that adds a zone. */
+  private static boolean isPossible(PendingDecision decision, BalancerInput around) {
+    MigrationRequest wanted = decision.wanted();
+    return around.stays(decision.target())
+        || (wanted != null
+            && wanted.kind() == MoveKind.SPREAD
+            && !wanted.placement().primary().equals(decision.target())
+            && around.yields(decision.target()));
   }
 
   SortedMap<Integer, PendingDecision> snapshot() {

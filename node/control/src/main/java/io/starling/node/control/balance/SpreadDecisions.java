@@ -157,7 +157,7 @@ final class SpreadDecisions {
         || (last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos());
   }
 
-  /** Call it also while balancing is suspended, as it is when one of three nodes ails. */
+  /** Call it also while balancing is suspended. */
   void observeHealth(BalancerInput around) {
     spreading.observeHealth(around);
   }

@@ -12,6 +12,7 @@ import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.balance.UnderfilledNodes.Share;
 import io.starling.node.control.capacity.GossipedGrowth;
+import io.starling.node.control.migration.Clients;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.Collections;
@@ -47,6 +48,7 @@ final class Spreading {
   private final FillPlans plans;
   private final ZoneRule<NodeId> zoneRule = new ZoneRule<>(NodeId::low);
   private final UnderfilledNodes underfilled = new UnderfilledNodes();
+  private final EvenOut evenOut = new EvenOut();
   private final WarmUp warmUp;
   private SegmentCounts counts = new SegmentCounts();
 
@@ -105,6 +107,9 @@ final class Spreading {
     warmUp.observe(around.statuses(), around.configurations().size(), nowNanos);
     counts = plans.counts(around.configurations());
     if (counted != around.configurations() || topology != current) {
+      if (evenOut.isPending() && !counted.equals(around.configurations())) {
+        evenOut.moving(nowNanos);
+      }
       counted = around.configurations();
       topology = current;
 
@@ -134,10 +139,18 @@ final class Spreading {
     toFill = nodesToFill(around, loads, nowNanos);
     waits = toFill.isEmpty() ? underfilled.isFilling() : grows(around);
     if (toFill.isEmpty() || waits) {
-      return new TreeMap<>();
+      return waits || !evenOut.isPending() ? new TreeMap<>() : evenOut(around, loads, nowNanos);
     }
     SortedMap<Integer, Configuration> present = around.configurations();
     SortedMap<Integer, Placement<NodeId>> steps = plan(around, loads);
+    if (steps.entrySet().stream()
+        .anyMatch(
+            step ->
+                !step.getValue()
+                    .members()
+                    .equals(Objects.requireNonNull(present.get(step.getKey())).members()))) {
+      evenOut.filling(nowNanos);
+    }
     for (NodeId node : toFill) {
       if (steps.entrySet().stream()
           .anyMatch(step -> brings(step.getValue(), present.get(step.getKey()), node))) {
@@ -159,6 +172,35 @@ final class Spreading {
     return steps;
   }
 
+  /** The moves that end a fill, if the cluster has no load and its copies are uneven. */
+  private SortedMap<Integer, Placement<NodeId>> evenOut(
+      BalancerInput around, ReportedCluster loads, long nowNanos) {
+    List<NodeReport> reports = around.statuses().stream().map(NodeStatus::report).toList();
+    if (reports.stream().mapToDouble(NodeReport::operationsPerSecond).sum()
+        >= Clients.COMMANDS_MIN) {
+      evenOut.end();
+    } else if (reports.stream().anyMatch(report -> report.moves().underWay() > 0)) {
+      evenOut.moving(nowNanos);
+    } else if (evenOut.takePass(nowNanos)) {
+      TreeMap<NodeId, Integer> rolesMax = new TreeMap<>();
+      around.peers().stream()
+          .filter(peer -> peer.stays() && !loads.report(peer.id()).load().outlook().hasShed())
+          .forEach(peer -> rolesMax.put(peer.id(), Integer.MAX_VALUE));
+      FillPlans.Input input =
+          new FillPlans.Input(
+              replicas, sites(around, loads, fillingFirst(around)), backupsOnly(around), rolesMax);
+      if (!plans.isEven(around.configurations(), input)) {
+        return plans.steps(around.configurations(), input);
+      }
+      evenOut.end();
+    }
+    return new TreeMap<>();
+  }
+
+  private static List<NodeId> backupsOnly(BalancerInput around) {
+    return around.peers().stream().filter(around::isBackupOnly).map(Peer::id).toList();
+  }
+
   /**
    * Roles travel with copies, which saves a handover each. So a node that may not have all of its
    * roles yet first gets the copies that come without one. Only when it has those do the others
@@ -167,6 +209,7 @@ final class Spreading {
   private SortedMap<Integer, Placement<NodeId>> plan(BalancerInput around, ReportedCluster loads) {
     SortedMap<Integer, Configuration> present = around.configurations();
     SortedMap<NodeId, Site> sites = sites(around, loads, fillingFirst(around));
+    List<NodeId> backupsOnly = backupsOnly(around);
     TreeMap<NodeId, Integer> finalRoles = new TreeMap<>();
     TreeMap<NodeId, Integer> rolesNow = new TreeMap<>();
     TreeMap<NodeId, Integer> rolesLeft = new TreeMap<>();
@@ -179,7 +222,7 @@ final class Spreading {
       rolesLeft.put(node, allowed - counts.roles(node));
     }
     SortedMap<Integer, Placement<NodeId>> steps =
-        plans.steps(present, new FillPlans.Input(replicas, sites, finalRoles));
+        plans.steps(present, new FillPlans.Input(replicas, sites, backupsOnly, finalRoles));
     if (rolesNow.equals(finalRoles)) {
       return steps;
     }
@@ -192,7 +235,7 @@ final class Spreading {
                   && rolesLeft.merge(leader, -1, Integer::sum) < 0;
             });
     return steps.isEmpty()
-        ? plans.steps(present, new FillPlans.Input(replicas, sites, rolesNow))
+        ? plans.steps(present, new FillPlans.Input(replicas, sites, backupsOnly, rolesNow))
         : steps;
   }
 
@@ -212,14 +255,17 @@ final class Spreading {
       BalancerInput around, ReportedCluster loads, List<NodeId> filling) {
     TreeMap<NodeId, Site> sites = new TreeMap<>();
     for (Peer peer : around.peers()) {
-      if (peer.stays()) {
+      if (peer.stays() || around.isBackupOnly(peer)) {
         Strength own = loads.strength(loads.topology.indexOf(peer.id()));
-        sites.put(
-            peer.id(),
-            new Site(peer.zone(), own.size(), own.hasRoom() && !filling.contains(peer.id())));
+        boolean takes = takesCopies(peer, around) && own.hasRoom() && !filling.contains(peer.id());
+        sites.put(peer.id(), new Site(peer.zone(), own.size(), takes));
       }
     }
     return sites;
+  }
+
+  private static boolean takesCopies(Peer peer, BalancerInput around) {
+    return peer.stays() || around.yields(peer.id());
   }
 
   /**
@@ -253,6 +299,7 @@ final class Spreading {
                 counts::copies,
                 refusedBy.apply(segment));
         if (better.isPresent()) {
+          evenOut.filling(loads.nowNanos);
           return Optional.of(new Step(known, better.get()));
         }
       }
@@ -270,7 +317,7 @@ final class Spreading {
   boolean hasTooFewNodes(BalancerInput around) {
     int staying = 0;
     for (Peer peer : around.peers()) {
-      if (peer.stays() && ++staying >= replicas) {
+      if (takesCopies(peer, around) && ++staying >= replicas) {
         return false;
       }
     }

@@ -2,6 +2,8 @@ package io.starling.node.control.health;
 
 import io.starling.forecast.risk.EvacuationRule;
 import io.starling.forecast.risk.EvacuationRule.Standing;
+import io.starling.forecast.risk.Severities;
+import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
@@ -10,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Which node is emptied because it is likely to fail, by what all nodes say of themselves.
@@ -32,17 +35,37 @@ public record Evacuation(NodeId self, int replicas) {
     if (isEachNeeded(statuses)) {
       return Optional.empty();
     }
+    Function<NodeStatus, HealthReport> healthOf =
+        status -> status.nodeId().equals(self) ? own : status.report().health();
+    // Another evacuation may never end, since it keeps the copies that a zone needs.
+    boolean diskGoesFirst =
+        statuses.stream()
+            .map(healthOf)
+            .anyMatch(
+                health -> health.risk() >= EvacuationRule.USUAL.begin() && hasFailingDisk(health));
     TreeMap<NodeId, Standing> standings = new TreeMap<>();
     for (NodeStatus status : statuses) {
-      HealthReport health = status.nodeId().equals(self) ? own : status.report().health();
+      HealthReport health = healthOf.apply(status);
       NodeLifecycle leave = status.report().leave();
       boolean ails = leave == NodeLifecycle.AILS;
+      boolean stays = leave.isForHealth() || leave == NodeLifecycle.STAYS;
       standings.put(
           status.nodeId(),
-          new Standing(leave.isForHealth() || leave == NodeLifecycle.STAYS, health.risk(), ails));
+          diskGoesFirst && !hasFailingDisk(health)
+              ? new Standing(
+                  stays,
+                  Math.min(health.risk(), EvacuationRule.USUAL.end()),
+                  /* evacuated= */ false)
+              : new Standing(stays, health.risk(), ails));
     }
     away.forEach(node -> standings.put(node, new Standing(false, 0, false)));
     return EvacuationRule.USUAL.evacuee(standings);
+  }
+
+  /** Whether a node reports a disk that clearly fails. */
+  public static boolean hasFailingDisk(HealthReport health) {
+    return !health.signs().isEmpty()
+        && Severities.of(health.signs()).showFailingDisk(health.ailment() == Ailment.DISK);
   }
 
   private boolean isEachNeeded(List<NodeStatus> statuses) {

@@ -26,19 +26,19 @@ public record Symptoms(
     PeerExperience peers,
     List<NodeStatus> statuses) {
 
-  private static final int RATIO = 10;
+  static final int RATIO = 10;
   private static final int ROUND_TRIP_MILLIS = 40;
-  private static final int SYNC_MILLIS = 100;
+  static final int SYNC_MILLIS = 100;
 
   /** No load explains a sync of this length. */
-  private static final int HUNG_MILLIS = 2000;
+  static final int HUNG_MILLIS = 2000;
 
   private static final int LATE_MILLIS = 10;
   private static final double BUSY_CORES = 0.1;
   private static final double BUSY_BYTES = 5e6;
   private static final double BUSIER = 1.5;
 
-  Ailment ailment() {
+  public Ailment ailment() {
     // A process that stalls also measures long syncs.
     boolean starves = answersSlowly() && peers.lateMillis() >= LATE_MILLIS;
     if (hasSlowDisk()) {

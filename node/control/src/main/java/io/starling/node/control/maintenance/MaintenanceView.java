@@ -51,7 +51,7 @@ public record MaintenanceView(
 
   /** The nodes that can take the copies of the window's node. */
   public List<NodeId> targets(MaintenanceWindow window) {
-    return others(window, report -> !report.leave().isLeaving());
+    return others(window, report -> report.leave().takesCopies());
   }
 
   /** Whether another node's forced drain would drop copies if this one accepted none. */

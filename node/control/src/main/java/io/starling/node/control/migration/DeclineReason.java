@@ -4,8 +4,8 @@ package io.starling.node.control.migration;
 public enum DeclineReason {
   /** It is about to leave, or to be emptied. */
   LEAVING("target is leaving the cluster"),
-  /** Its disk has no room for so many bytes. */
-  NO_ROOM("target has insufficient disk space"),
+  /** Its disk or its memory has no room for so many bytes. */
+  NO_ROOM("target has insufficient disk space or memory"),
   /** As many copies, or as large ones, as it takes at a time are on their way to it. */
   TOO_MANY("target has reached its limit of inbound migrations"),
   /** Another source's load is on its way to it, or has come and is not felt yet. */

@@ -5,7 +5,9 @@ import io.starling.node.control.migration.MigrationMessage.Granted;
 import io.starling.node.control.migration.MigrationMessage.Offer;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,6 +23,11 @@ final class InboundReservations {
 
   /** Such a copy takes seconds, and the writers of its segment wait if the target lags. */
   private static final long LARGE_BYTES = 32 << 20;
+
+  /** The copy of a grant that has ended may be missing from the admission state for this long. */
+  private static final Duration UNMEASURED = Duration.ofSeconds(2);
+
+  private final List<Grant> ended = new ArrayList<>();
 
   /** A segment is moved by one source at a time: the primary of its latest epoch. */
   private final TreeMap<Integer, Grant> grants = new TreeMap<>();
@@ -74,10 +81,13 @@ final class InboundReservations {
     }
     long others = grantedBytes() - (replaced == null ? 0 : replaced.offer.bytes());
     boolean fits = others == 0 || others + offer.bytes() <= admission.reserveBytesMax();
-    if (others + offer.bytes() > admission.freeBytes()) {
+    double memory = admission.freeMemory().applyAsDouble(offer);
+    if (others + offer.bytes() > admission.freeBytes() || offer.bytes() > memory) {
       return DeclineReason.NO_ROOM;
     }
-    if (!fits || grants.size() - (replaced == null ? 0 : 1) >= settings.fillsIn()) {
+    if (!fits
+        || others + sum(ended) + offer.bytes() > memory
+        || grants.size() - (replaced == null ? 0 : 1) >= settings.fillsIn()) {
       return DeclineReason.TOO_MANY;
     }
     if (offer.kind() == MoveKind.BALANCE) {
@@ -124,6 +134,9 @@ final class InboundReservations {
         .removeIf(
             grant -> {
               boolean ends = grant.isOf(from, number);
+              if (ends) {
+                ended.add(new Grant(from, number, grant.offer, nowNanos + UNMEASURED.toNanos()));
+              }
               if (ends && grant.isForBalance()) {
                 settlingSource = from;
                 settlingUntilNanos = nowNanos + settings.settle().toNanos();
@@ -140,6 +153,7 @@ final class InboundReservations {
   /** Takes back what nobody has renewed. */
   void expire(long nowNanos) {
     grants.values().removeIf(grant -> nowNanos - grant.untilNanos >= 0);
+    ended.removeIf(grant -> nowNanos - grant.untilNanos >= 0);
   }
 
   /** The segments that may come. */

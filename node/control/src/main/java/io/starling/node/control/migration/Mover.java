@@ -43,6 +43,7 @@ public final class Mover {
 
   private Predicate<NodeId> stays = node -> true;
 
+  private Predicate<NodeId> takesCopies = node -> true;
   private AdmissionState standing = new AdmissionState(false, false, 0, 0);
 
   /** Where the effects go. */
@@ -133,8 +134,13 @@ public final class Mover {
    *
    * @param wants by segment; those of which this node is not the primary are passed over
    * @param stayers whether a node is there and means to stay
+   * @param holders whether it is there and takes copies, though perhaps no roles
    */
-  public void want(SortedMap<Integer, MigrationRequest> wants, Predicate<NodeId> stayers) {
+  public void want(
+      SortedMap<Integer, MigrationRequest> wants,
+      Predicate<NodeId> stayers,
+      Predicate<NodeId> holders) {
+    takesCopies = holders;
     wanted.clear();
     wanted.putAll(wants);
     stays = stayers;
@@ -158,7 +164,7 @@ public final class Mover {
       inbound.revoke();
     }
     inbound.expire(nowNanos);
-    outbound.tick(stays, nowNanos);
+    outbound.tick(stays, takesCopies, nowNanos);
     aimAll(nowNanos);
     output.admit(inbound.admitted());
   }

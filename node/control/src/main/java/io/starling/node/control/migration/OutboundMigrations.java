@@ -266,9 +266,14 @@ final class OutboundMigrations {
   }
 
   /** Says offers again, and gives up what cannot come to anything. */
-  void tick(Predicate<NodeId> isThere, long nowNanos) {
+  void tick(Predicate<NodeId> stays, Predicate<NodeId> takesCopies, long nowNanos) {
     for (Move move : List.copyOf(moves.values())) {
-      List<NodeId> gone = move.offers().keySet().stream().filter(isThere.negate()).toList();
+      List<NodeId> gone =
+          move.offers().keySet().stream()
+              .filter(
+                  node ->
+                      !(node.equals(move.placement().primary()) ? stays : takesCopies).test(node))
+              .toList();
       if (!gone.isEmpty()) {
         String why = "target is down or leaving";
         giveUp(move, why, nowNanos);
@@ -372,7 +377,10 @@ final class OutboundMigrations {
         if (reason == DeclineReason.TOO_MANY) {
           queuedAtTarget.add(move.from().segment());
         }
-        if (move.wanted().kind() == MoveKind.BALANCE || reason == DeclineReason.NO_ROOM) {
+        // A slow node of release 0.4.0 declines as if it were leaving.
+        if (move.wanted().kind() == MoveKind.BALANCE
+            || reason == DeclineReason.NO_ROOM
+            || reason == DeclineReason.LEAVING) {
           refusedAgain(move, by, why);
         }
       }

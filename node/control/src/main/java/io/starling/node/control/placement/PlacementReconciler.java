@@ -38,6 +38,8 @@ public final class PlacementReconciler {
   /** In which it gets round what a node says that was away. */
   private static final Duration NEWS = Duration.ofSeconds(3);
 
+  private static final Duration REPAIR_WAIT = Duration.ofMinutes(10);
+
   /** Its multiples, less what is whole of them, lie evenly between 0 and 1, however many. */
   private static final double GOLDEN = 0.6180339887498949;
 
@@ -52,6 +54,7 @@ public final class PlacementReconciler {
   private final Refusals refusals = new Refusals();
   private final Successors successors = new Successors();
   private final Presence presence;
+  private final MoveGuard guard;
   private final Duration grace;
   private final Duration evacuation;
 
@@ -83,7 +86,9 @@ public final class PlacementReconciler {
   private record Situation(
       SortedMap<Integer, List<NodeId>> present,
       List<NodeId> live,
+      List<NodeId> yielding,
       Leavers<NodeId> leavers,
+      Leavers<NodeId> leaversAtAnyCost,
       SortedMap<NodeId, Site> sites,
       SortedMap<Integer, List<NodeId>> refusals,
       StopQuorum stops) {}
@@ -119,6 +124,12 @@ public final class PlacementReconciler {
     this.grace = grace;
     this.evacuation = evacuation;
     this.presence = new Presence(SETTLE, grace, restarts);
+    this.guard = new MoveGuard(self, this::leaveOf);
+  }
+
+  /** It knows the cluster as of the last {@link #run}; use it on that thread. */
+  public MoveGuard guard() {
+    return guard;
   }
 
   /** From now on this node means to leave, or to stay after all. */
@@ -159,35 +170,67 @@ public final class PlacementReconciler {
     SortedMap<Integer, List<NodeId>> present = known.members();
     TreeSet<NodeId> placed = new TreeSet<>(known.copies().keySet());
     presence.observe(members.get(), placed, nowNanos);
+    guard.observe(members.get(), placed);
     graces = presence.graces(nowNanos);
+    noteAway(nowNanos);
     List<NodeId> live =
         presence.live(nowNanos).stream().filter(node -> !leaveOf(node).isLeaving()).toList();
+    Leavers<NodeId> leavers = leavers(placed, live, nowNanos);
     Situation now =
         new Situation(
             present,
             live,
-            leavers(placed, live, nowNanos),
+            presence.live(nowNanos).stream()
+                .filter(node -> leaveOf(node) == NodeLifecycle.YIELDS)
+                .toList(),
+            leavers,
+            new Leavers<>(
+                leavers.gone().stream().filter(guard::mayCostZone).toList(), leavers.forced()),
             sites.get(),
             refusals.now(nowNanos),
             StopQuorum.of(members.get(), this::leaveOf));
     if (!now.equals(situation)) {
-      desired = rule.desired(present, live, now.leavers, now.sites, now.refusals);
+      desired = desired(present, now.leavers, now);
+      keepZones(now);
       keepMajorities(now);
       resultVersion = -1;
     }
     situation = now;
-    noteAway(nowNanos);
     if (own().drains()) {
       successors.observe(live, this::leads);
     } else {
       successors.clear();
     }
-    boolean steady = !rolesFirst && live.containsAll(placed);
+    boolean steady =
+        !rolesFirst
+            && placed.stream().allMatch(node -> live.contains(node) || now.yielding.contains(node));
     if (!steady || resultVersion != known.version()) {
       result = Collections.unmodifiableSortedMap(keepPrimaries(desired, now, nowNanos));
       resultVersion = steady ? known.version() : -1;
     }
     return result;
+  }
+
+  private SortedMap<Integer, Placement<NodeId>> desired(
+      SortedMap<Integer, List<NodeId>> segments, Leavers<NodeId> leavers, Situation now) {
+    return rule.desired(segments, now.live, now.yielding, leavers, now.sites, now.refusals);
+  }
+
+  /** A degraded node keeps the copies that the guard does not let go. */
+  private void keepZones(Situation now) {
+    if (now.leavers.equals(now.leaversAtAnyCost)) {
+      return;
+    }
+    desired(now.present, now.leaversAtAnyCost, now)
+        .forEach(
+            (segment, without) ->
+                desired.merge(
+                    segment,
+                    without,
+                    (planned, unused) ->
+                        guard.keepsZones(without.members(), planned.members())
+                            ? planned
+                            : without));
   }
 
   private boolean leads(int segment) {
@@ -207,13 +250,7 @@ public final class PlacementReconciler {
               endangered.put(segment, next);
             }
           });
-      desired.putAll(
-          rule.desired(
-              endangered,
-              now.live,
-              new Leavers<>(List.of(node), List.of()),
-              now.sites,
-              now.refusals));
+      desired.putAll(desired(endangered, new Leavers<>(List.of(node), List.of()), now));
     }
   }
 
@@ -267,7 +304,9 @@ public final class PlacementReconciler {
     List<NodeId> gone = presence.gone(nowNanos);
     Stream<NodeId> dead = placed.stream().filter(gone::contains);
     Stream<NodeId> emptied =
-        placed.stream().filter(node -> !gone.contains(node) && leaveOf(node).drains());
+        placed.stream()
+            .filter(node -> !gone.contains(node) && leaveOf(node).drains())
+            .filter(node -> leaveOf(node) != NodeLifecycle.AILS || awaitedBy(node).isEmpty());
     // An order that was taken back meanwhile must cost no segment its copies.
     List<NodeId> heard = presence.thereFor(NEWS, nowNanos);
     List<NodeId> forced =
@@ -308,6 +347,21 @@ public final class PlacementReconciler {
   /** Members of segments that are not there, and for how long; for any thread. */
   public SortedMap<NodeId, Duration> away() {
     return away;
+  }
+
+  /**
+   * The absent members for whose copies a node's evacuation leaves room. A failing disk does not
+   * wait for a repair that cannot end. Call it on the thread of {@link #run}.
+   */
+  public List<NodeId> awaitedBy(NodeId evacuee) {
+    SortedMap<NodeId, Duration> absent = away;
+    return absent.entrySet().stream()
+        .filter(
+            each ->
+                !guard.hasFailingDisk(evacuee)
+                    || each.getValue().compareTo(graceOf(each.getKey()).plus(REPAIR_WAIT)) < 0)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** How long a member may be away in all before its copies are replaced; for any thread. */

@@ -26,7 +26,7 @@ public record StopQuorum(List<NodeId> staying, List<NodeId> receiving, List<Node
     }
     return new StopQuorum(
         staying,
-        staying.stream().filter(node -> !lifecycles.apply(node).isLeaving()).toList(),
+        staying.stream().filter(node -> lifecycles.apply(node).takesCopies()).toList(),
         stopping);
   }
 

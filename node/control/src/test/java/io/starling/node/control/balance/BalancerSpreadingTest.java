@@ -31,6 +31,25 @@ class BalancerSpreadingTest extends BalancerFixture {
   }
 
   @Test
+  void aNewcomerThatGotTooManyCopiesGivesSomeBackWhenNothingMoves() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    decide(world);
+    for (int segment = 0; segment < 96; segment++) {
+      int primary = 1 + segment % 4;
+      int first = primary == 4 ? 1 + segment % 3 : primary;
+      world.place(segment, 5, 0, primary, first, 1 + first % 3, 4);
+      balancer.adopted(world.configurations.get(segment), world.configurations.get(segment), 0, 0);
+    }
+    decide(world, 3);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+    decide(world, 3);
+    SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.SPREAD);
+    assertFalse(pending.isEmpty());
+    pending.values().forEach(wanted -> assertFalse(wanted.placement().members().contains(id(4))));
+  }
+
+  @Test
   void aNodeWhoseFillIsPausedShedsOnlyOnceTheFillHasEnded() {
     World world = new World(4);
     for (int segment = 0; segment < 96; segment++) {

@@ -43,6 +43,22 @@ class InboundReservationsTest {
     assertEquals(new TreeSet<>(List.of(7, 9)), inbound.admitted());
   }
 
+  @Test
+  void memoryCountsTheCopiesThatAreGrantedOrHaveJustArrived() {
+    AdmissionState tight = new AdmissionState(false, false, 1000, 1000, List.of(), offer -> 100);
+    Offer second = new Offer(2, 2, 1, MoveKind.FILL, 60);
+    assertEquals(
+        new Granted(1), inbound.offered(A, new Offer(1, 1, 1, MoveKind.FILL, 60), tight, now));
+    assertEquals(new Declined(2, DeclineReason.TOO_MANY), inbound.offered(B, second, tight, now));
+    inbound.ended(A, 1, now);
+    assertEquals(
+        new Declined(2, DeclineReason.TOO_MANY), inbound.offered(B, second, tight, now + SECOND));
+    assertEquals(new Granted(2), inbound.offered(B, second, tight, now + 2 * SECOND));
+    assertEquals(
+        new Declined(3, DeclineReason.NO_ROOM),
+        inbound.offered(A, new Offer(3, 3, 1, MoveKind.FILL, 101), tight, now + 2 * SECOND));
+  }
+
   private MigrationMessage spread(int segment, long megabytes) {
     Offer offer = new Offer(segment, segment, 1, MoveKind.SPREAD, megabytes << 20);
     return inbound.offered(A, offer, new AdmissionState(false, false, 1L << 40, 1L << 40), now);

@@ -68,7 +68,7 @@ class MoveWindowTest {
       if (movesEnd) {
         List.copyOf(open.keySet()).forEach(this::finish);
       }
-      mover.want(wants, node -> true);
+      mover.want(wants, node -> true, node -> true);
       mover.tick(new AdmissionState(leaving, false, 1000, 1000), now);
       List.copyOf(open.values())
           .forEach(offer -> mover.receive(id(4), new Granted(offer.number()), now));

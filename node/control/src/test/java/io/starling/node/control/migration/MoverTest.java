@@ -65,7 +65,7 @@ class MoverTest {
   private void want(MoveKind kind, int primary, int... members) {
     TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
     wants.put(SEGMENT, new MigrationRequest(placement(primary, members), kind, 10));
-    mover.want(wants, stays);
+    mover.want(wants, stays, stays);
     tick();
   }
 
@@ -130,7 +130,7 @@ class MoverTest {
       var unused = mover.adopted(new Configuration(segment, 1, id(1), ids(1, 2, 3)), now);
       wants.put(segment, new MigrationRequest(placement(1, 1, 2, 4), MoveKind.SPREAD, 10));
     }
-    mover.want(wants, stays);
+    mover.want(wants, stays, stays);
     tick();
     aims.clear();
 
@@ -261,7 +261,7 @@ class MoverTest {
     assertEquals(List.of("4: offer 100", "4: ended 100"), taken());
     want(1, 1, 2, 5);
     assertEquals(List.of("5: offer 101"), taken());
-    mover.want(new TreeMap<>(), stays);
+    mover.want(new TreeMap<>(), stays, stays);
     tick();
     assertEquals(List.of("5: ended 101"), taken());
   }
@@ -307,7 +307,8 @@ class MoverTest {
     tick();
     MoveView second = mover.views().get(0);
     assertEquals(2, second.attempt());
-    assertEquals("00000000 declined: target has insufficient disk space", second.lastError());
+    assertEquals(
+        "00000000 declined: target has insufficient disk space or memory", second.lastError());
     receive(4, new Granted(101));
     now += SECOND;
     adopt(2, 1, 1, 2, 4);
@@ -393,7 +394,7 @@ class MoverTest {
     TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
     wants.put(SEGMENT, new MigrationRequest(placement(4, 2, 3, 4), MoveKind.FILL, 10));
     wants.put(other, new MigrationRequest(placement(4, 2, 3, 4), MoveKind.FILL, 10));
-    mover.want(wants, stays);
+    mover.want(wants, stays, stays);
     tick();
     receive(4, new Granted(100));
     receive(4, new Granted(101));
@@ -418,7 +419,7 @@ class MoverTest {
     TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
     wants.put(SEGMENT, new MigrationRequest(placement(4, 2, 3, 4), MoveKind.FILL, 10));
     wants.put(other, new MigrationRequest(placement(1, 1, 4, 5), MoveKind.FILL, 10));
-    mover.want(wants, stays);
+    mover.want(wants, stays, stays);
     tick();
     receive(4, new Granted(100));
     receive(4, new Granted(101));

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,74 @@ class PlacementReconcilerTest {
     run(4);
     run(6);
     assertEquals(List.of(5L, 5L, 6L), rolesOf(2, 3, 4).stream().sorted().toList());
+  }
+
+  @Test
+  void aYieldingNodeGetsACopyOnlyIfThatAddsAZone() {
+    join(1, "north");
+    join(2, "south");
+    join(3, "east");
+    join(4, "north");
+    join(5, "east");
+    leaves.put(id(5), NodeLifecycle.YIELDS);
+    allOn(1, 2, 3);
+    run(0);
+    die(3);
+    run(1);
+    run(62);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(2), id(5)), p.members()));
+    join(6, "east");
+    run(63);
+    run(65);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(2), id(6)), p.members()));
+  }
+
+  @Test
+  void anEvacuationWaitsUntilTheCopiesOfAnAbsentNodeAreReplaced() {
+    IntStream.rangeClosed(1, 5).forEach(number -> join(number, "zone"));
+    leaves.put(id(2), NodeLifecycle.AILS);
+    allOn(1, 2, 3);
+    run(0);
+    run(2);
+    aim.values().forEach(p -> assertTrue(!p.members().contains(id(2))));
+    die(3);
+    run(3);
+    run(64);
+    aim.values().forEach(p -> assertTrue(p.members().contains(id(2))));
+    aim.forEach(
+        (segment, p) ->
+            configurations.learned(new Configuration(segment, 2, p.primary(), p.members())));
+    run(65);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(4), id(5)), p.members()));
+  }
+
+  @Test
+  void aFailingDiskDoesNotWaitForARepairThatNeverEnds() {
+    IntStream.rangeClosed(1, 5).forEach(number -> join(number, "zone"));
+    leaves.put(id(2), NodeLifecycle.AILS);
+    reconciler.guard().failingDisks(new TreeSet<>(List.of(id(2))));
+    allOn(1, 2, 3);
+    die(3);
+    run(0);
+    run(659);
+    aim.values().forEach(p -> assertTrue(p.members().contains(id(2))));
+    run(660);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(4), id(5)), p.members()));
+  }
+
+  @Test
+  void aDrainDoesNotLetADegradedNodeCostItsZone() {
+    join(1, "north");
+    join(2, "south");
+    join(3, "east");
+    join(4, "north");
+    join(5, "east");
+    leaves.put(id(2), NodeLifecycle.AILS);
+    leaves.put(id(3), NodeLifecycle.DRAINS);
+    allOn(1, 2, 3);
+    run(0);
+    run(2);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(2), id(5)), p.members()));
   }
 
   private List<Long> rolesOf(int... numbers) {
