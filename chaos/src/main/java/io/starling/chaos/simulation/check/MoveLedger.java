@@ -72,6 +72,11 @@ public final class MoveLedger {
     calmSinceNanos = nowNanos;
   }
 
+  /** Whether the faults have stopped. */
+  public boolean isCalm() {
+    return calmSinceNanos != Long.MAX_VALUE;
+  }
+
   /**
    * A decision for the sake of balance came true with this epoch.
    *

@@ -231,9 +231,13 @@ final class NodeControl implements ControllerInput, ControllerOutput {
     return load.announcements();
   }
 
+  /** Copies wait for memory until the faults stop. Then they get room, as from an operator. */
   @Override
   public MemoryLimit memoryLimit() {
-    return context.character().memory();
+    MemoryLimit limit = context.character().memory();
+    return context.witness().moves().isCalm() && limit.bytes() > 0
+        ? new MemoryLimit(DISK_BYTES, limit.policy())
+        : limit;
   }
 
   @Override

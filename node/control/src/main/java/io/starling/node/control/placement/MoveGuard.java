@@ -26,6 +26,7 @@ public final class MoveGuard {
   private static final double MEMORY_FOR_BALANCE = 0.95;
 
   private final NodeId self;
+  private final int replicas;
   private final Function<NodeId, NodeLifecycle> lifecycles;
   private final TreeMap<NodeId, String> present = new TreeMap<>();
 
@@ -34,7 +35,8 @@ public final class MoveGuard {
 
   private SortedSet<NodeId> failingDisks = new TreeSet<>();
 
-  MoveGuard(NodeId self, Function<NodeId, NodeLifecycle> lifecycles) {
+  MoveGuard(NodeId self, int replicas, Function<NodeId, NodeLifecycle> lifecycles) {
+    this.replicas = replicas;
     this.self = self;
     this.lifecycles = lifecycles;
   }
@@ -82,7 +84,9 @@ public final class MoveGuard {
    * @param members of the segment before the move
    */
   public double memoryFor(MoveKind kind, List<NodeId> members, MemoryLimit limit) {
-    if (limit.bytes() == 0 || kind == MoveKind.MANUAL || isForced(members)) {
+    // A full node is just over its limit, and equal nodes must still become its first backups.
+    boolean grows = members.size() < replicas;
+    if (limit.bytes() == 0 || grows || kind == MoveKind.MANUAL || isForced(members)) {
       return Double.POSITIVE_INFINITY;
     }
     boolean required = kind == MoveKind.FILL || kind == MoveKind.DRAIN;

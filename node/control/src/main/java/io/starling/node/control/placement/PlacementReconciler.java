@@ -124,7 +124,7 @@ public final class PlacementReconciler {
     this.grace = grace;
     this.evacuation = evacuation;
     this.presence = new Presence(SETTLE, grace, restarts);
-    this.guard = new MoveGuard(self, this::leaveOf);
+    this.guard = new MoveGuard(self, replicas, this::leaveOf);
   }
 
   /** It knows the cluster as of the last {@link #run}; use it on that thread. */

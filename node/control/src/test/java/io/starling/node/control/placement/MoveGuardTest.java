@@ -28,7 +28,7 @@ class MoveGuardTest {
 
   private final TreeMap<NodeId, NodeLifecycle> lifecycles = new TreeMap<>();
   private final MoveGuard guard =
-      new MoveGuard(id(12), node -> lifecycles.getOrDefault(node, NodeLifecycle.STAYS));
+      new MoveGuard(id(12), 3, node -> lifecycles.getOrDefault(node, NodeLifecycle.STAYS));
 
   @ParameterizedTest
   @CsvSource({"STAYS, false", "YIELDS, false", "AILS, false", "STOPS, true", "DRAINS, true"})
@@ -76,10 +76,11 @@ class MoveGuardTest {
   }
 
   @Test
-  void onlyAnOperatorCanMakeAStoreRefuseWrites() {
+  void onlyAnOperatorOrTheFirstBackupsCanExceedTheLimitOfAStore() {
     present(11, 12, 21, 31);
     assertEquals(95, guard.memoryFor(MoveKind.BALANCE, SPREAD, STORE));
     assertEquals(100, guard.memoryFor(MoveKind.FILL, SPREAD, STORE));
+    assertEquals(NO_LIMIT, guard.memoryFor(MoveKind.FILL, ids(11), STORE));
     assertEquals(NO_LIMIT, guard.memoryFor(MoveKind.MANUAL, SPREAD, STORE));
     lifecycles.put(id(31), NodeLifecycle.EVACUATES);
     assertEquals(NO_LIMIT, guard.memoryFor(MoveKind.DRAIN, SPREAD, STORE));
