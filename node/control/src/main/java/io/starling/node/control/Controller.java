@@ -8,7 +8,6 @@ import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
-import io.starling.gossip.status.Reserve;
 import io.starling.node.control.balance.Balancer;
 import io.starling.node.control.balance.BalancerInput;
 import io.starling.node.control.balance.Peer;
@@ -16,7 +15,6 @@ import io.starling.node.control.balance.PlacementLog;
 import io.starling.node.control.balance.Preview;
 import io.starling.node.control.capacity.GrowthMonitor;
 import io.starling.node.control.learned.LearnedValues;
-import io.starling.node.control.migration.AdmissionState;
 import io.starling.node.control.migration.Clients;
 import io.starling.node.control.migration.CopySenders;
 import io.starling.node.control.migration.MigrationMessage;
@@ -26,7 +24,6 @@ import io.starling.node.control.migration.MigrationMessage.TakeBack;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.Mover;
-import io.starling.node.control.migration.ReserveSize;
 import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.control.progress.MigrationTracker;
 import io.starling.node.control.progress.MoveSurvey;
@@ -76,7 +73,7 @@ public final class Controller {
   private final PlacementLog placementLog;
   private final ClientView clients;
   private final Mover mover;
-  private final ReserveSize reserveSize;
+  private final Admission admission;
   private final MigrationTracker migrations = new MigrationTracker();
   private final ScalingReporter scaling = new ScalingReporter();
   private final LearnedValues learned = new LearnedValues();
@@ -134,7 +131,7 @@ public final class Controller {
     this.mover =
         new Mover(
             settings.self(), settings.migration(), firstMoveNumber, clients, new MoverOutput());
-    this.reserveSize = new ReserveSize(settings.self(), settings.reserveBytesMin());
+    this.admission = new Admission(settings, input, load, placement, mover);
   }
 
   /**
@@ -256,7 +253,7 @@ public final class Controller {
             .report(
                 balancer.report(),
                 placement.own(),
-                reserve(),
+                admission.reserve(),
                 migrations.report(),
                 health.report(),
                 now.monotonicNanos())
@@ -296,7 +293,7 @@ public final class Controller {
             });
     mover.observe(InputViews.progress(segments), nanos);
     mover.want(wanted, staying::contains, liveNodes(NodeLifecycle::takesCopies)::contains);
-    mover.tick(admission(segments), nanos);
+    mover.tick(admission.state(segments), nanos);
     migrations.look(
         MoveSurvey.of(settings.self(), wanted, segments, mover.views(), mover.probations()),
         balancer.isPaused(),
@@ -429,24 +426,6 @@ public final class Controller {
 
   private boolean stays(NodeId node) {
     return !placement.leaveOf(node).isLeaving();
-  }
-
-  private AdmissionState admission(List<SegmentSnapshot> segments) {
-    return new AdmissionState(
-        !placement.own().takesCopies(),
-        placement.own().isLeaving() || load.isBusy(settings.policy().nodeThreshold()),
-        reserve().bytes(),
-        input.freeDiskBytes(),
-        input.statuses().stream()
-            .filter(status -> status.report().load().isSaturated())
-            .map(NodeStatus::nodeId)
-            .toList(),
-        offer -> required.freeMemoryFor(offer, segments));
-  }
-
-  private Reserve reserve() {
-    long taken = Math.max(mover.grantedBytes(), input.reservedBytes());
-    return new Reserve(reserveSize.bytes(input.statuses(), taken, input.freeDiskBytes()), taken);
   }
 
   /** The present state, as the balancer sees it. */

@@ -5,7 +5,6 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
-import io.starling.node.control.migration.MigrationMessage.Offer;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.placement.KnownSites;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The placements that replica count, zones and departures require, whatever the load. */
 final class RequiredMoves {
-  private final ControllerInput input;
   private final PlacementReconciler placement;
   private @Nullable Basis basis;
   private SortedMap<Integer, MigrationRequest> requests = Collections.emptySortedMap();
@@ -31,7 +29,6 @@ final class RequiredMoves {
       List<NodeId> leaving) {}
 
   RequiredMoves(ControllerSettings settings, ControllerInput input) {
-    this.input = input;
     this.placement = newPlacement(settings, input);
   }
 
@@ -62,23 +59,6 @@ final class RequiredMoves {
           }
         });
     return allowed;
-  }
-
-  /** The bytes of memory that the guard leaves for an offered copy beside the present ones. */
-  double freeMemoryFor(Offer offer, List<SegmentSnapshot> segments) {
-    Configuration known = input.configurations().of(offer.segment());
-    double limit =
-        placement
-            .guard()
-            .memoryFor(
-                offer.kind(), known == null ? List.of() : known.members(), input.memoryLimit());
-    return Double.isInfinite(limit)
-        ? limit
-        : limit
-            - segments.stream()
-                .filter(each -> each.configuration().segment() != offer.segment())
-                .mapToLong(SegmentSnapshot::bytes)
-                .sum();
   }
 
   /** Returns false if nothing that the placements depend on has changed. */
