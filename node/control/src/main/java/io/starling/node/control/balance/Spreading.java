@@ -179,22 +179,36 @@ final class Spreading {
     if (reports.stream().mapToDouble(NodeReport::operationsPerSecond).sum()
         >= Clients.COMMANDS_MIN) {
       evenOut.end();
-    } else if (reports.stream().anyMatch(report -> report.moves().underWay() > 0)) {
-      evenOut.moving(nowNanos);
-    } else if (evenOut.takePass(nowNanos)) {
-      TreeMap<NodeId, Integer> rolesMax = new TreeMap<>();
-      around.peers().stream()
-          .filter(peer -> peer.stays() && !loads.report(peer.id()).load().outlook().hasShed())
-          .forEach(peer -> rolesMax.put(peer.id(), Integer.MAX_VALUE));
-      FillPlans.Input input =
-          new FillPlans.Input(
-              replicas, sites(around, loads, fillingFirst(around)), backupsOnly(around), rolesMax);
-      if (!plans.isEven(around.configurations(), input)) {
-        return plans.steps(around.configurations(), input);
-      }
-      evenOut.end();
+      return new TreeMap<>();
     }
-    return new TreeMap<>();
+    if (reports.stream().anyMatch(report -> report.moves().underWay() > 0)) {
+      evenOut.moving(nowNanos);
+    }
+    return evenOut
+        .takePass(around.configurations(), nowNanos)
+        .map(basis -> pass(basis, around, loads))
+        .orElseGet(TreeMap::new);
+  }
+
+  private SortedMap<Integer, Placement<NodeId>> pass(
+      SortedMap<Integer, Configuration> basis, BalancerInput around, ReportedCluster loads) {
+    TreeMap<NodeId, Integer> rolesMax = new TreeMap<>();
+    around.peers().stream()
+        .filter(peer -> peer.stays() && !loads.report(peer.id()).load().outlook().hasShed())
+        .forEach(peer -> rolesMax.put(peer.id(), Integer.MAX_VALUE));
+    FillPlans.Input input =
+        new FillPlans.Input(
+            replicas, sites(around, loads, fillingFirst(around)), backupsOnly(around), rolesMax);
+    if (plans.isEven(basis, input)) {
+      evenOut.end();
+      return new TreeMap<>();
+    }
+    SortedMap<Integer, Placement<NodeId>> steps = plans.steps(basis, input);
+    steps
+        .keySet()
+        .removeIf(
+            segment -> !Objects.equals(basis.get(segment), around.configurations().get(segment)));
+    return steps;
   }
 
   private static List<NodeId> backupsOnly(BalancerInput around) {
