@@ -2,8 +2,10 @@ package io.starling.node.platform;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -12,20 +14,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a process whose CPU quota is at most one core on one processor while the optimising
- * compiler works. A low priority counts only among the threads of a processor: on another one, the
- * compiler would take half of the quota from the event loop. For one thread.
+ * Keeps a process on one processor while it uses most of a CPU quota of at most one core. A low
+ * priority counts only among the threads of a processor: on another one, a compiler or the
+ * controller would take half of the quota from the event loop. For one thread.
  */
 final class QuotaAffinity implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QuotaAffinity.class);
-  private static final Duration POLL = Duration.ofMillis(20);
-  private static final Duration QUOTA_POLL = Duration.ofSeconds(5);
 
   /** While bound, the JVM counts one processor, so a raised quota must be noticed soon. */
-  private static final int POLLS_PER_QUOTA = 50;
+  private static final Duration POLL = Duration.ofMillis(500);
 
-  /** Then it is released for one poll, so that the kernel can find the loop a better processor. */
-  static final int BOUND_POLLS_MAX = 15;
+  private static final Duration QUOTA_POLL = Duration.ofSeconds(5);
+
+  /** The loop is free for this long in each poll, so that the kernel can find it a better place. */
+  private static final Duration FREE = Duration.ofMillis(20);
+
+  /** Below this share of the quota, one background thread cannot leave the loop too little. */
+  private static final double BUSY = 0.4;
+
+  private static final int UNBOUND = -1;
 
   /** Of a thread's {@code stat} file, counted from its state; see proc_pid_stat(5). */
   private static final int PROCESSOR_FIELD = 36;
@@ -37,63 +44,76 @@ final class QuotaAffinity implements AutoCloseable {
   private static final int CALLER = 0;
 
   private final Scheduling.LibC libc;
-  private final RandomAccessFile compiler;
-  private final RandomAccessFile loop;
+  private final int loop;
+  private final RandomAccessFile loopStat;
   private final byte[] buffer = new byte[1024];
   private final long[] allowed = new long[MASK_WORDS];
-  private int boundPolls;
+  private int boundTo = UNBOUND;
 
-  /** Takes the ids of the two threads. */
-  QuotaAffinity(Scheduling.LibC libc, int compiler, int loop) throws IOException {
+  /** Takes the thread id of the event loop. */
+  QuotaAffinity(Scheduling.LibC libc, int loop) throws IOException {
     this.libc = libc;
-    this.compiler = stat(compiler);
-    this.loop = stat(loop);
+    this.loop = loop;
+    this.loopStat = new RandomAccessFile(Scheduling.THREADS.resolve(loop + "/stat").toFile(), "r");
   }
 
-  private static RandomAccessFile stat(int thread) throws IOException {
-    return new RandomAccessFile(Scheduling.THREADS.resolve(thread + "/stat").toFile(), "r");
-  }
-
-  /** Polls while the quota is small, until it is interrupted or either thread ends. */
-  static void run(Scheduling.LibC libc, int compiler, int loop) {
-    try (QuotaAffinity affinity = new QuotaAffinity(libc, compiler, loop)) {
+  /**
+   * Polls until it is interrupted or the loop ends.
+   *
+   * @param lowerBackground called before the threads are bound, since some start late
+   */
+  static void run(Scheduling.LibC libc, int loop, Runnable lowerBackground) {
+    OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    try (QuotaAffinity affinity = new QuotaAffinity(libc, loop)) {
       while (!Thread.currentThread().isInterrupted()) {
-        if (CpuQuota.cores(Path.of("/")) > 1) {
+        double cores = CpuQuota.cores(Path.of("/"));
+        if (cores > 1) {
           affinity.release();
           LockSupport.parkNanos(QUOTA_POLL.toNanos());
           continue;
         }
-        for (int polls = 0; polls < POLLS_PER_QUOTA; polls++) {
-          affinity.poll();
-          LockSupport.parkNanos(POLL.toNanos());
+        long before = system.getProcessCpuTime();
+        LockSupport.parkNanos(POLL.toNanos());
+        if (system.getProcessCpuTime() - before < BUSY * cores * (double) POLL.toNanos()) {
+          affinity.release();
+        } else if (affinity.boundTo == UNBOUND) {
+          lowerBackground.run();
+          affinity.bind();
+        } else {
+          affinity.freeLoop();
+          LockSupport.parkNanos(FREE.toNanos());
+          affinity.bind();
         }
       }
     } catch (IOException e) {
-      LOG.debug("The compiler is no longer kept on the event loop's processor", e);
+      LOG.debug("Threads are no longer kept on the event loop's processor", e);
     }
   }
 
-  void poll() throws IOException {
-    if (!fields(compiler).startsWith("R") || boundPolls >= BOUND_POLLS_MAX) {
-      release();
-    } else if (boundPolls > 0 || bind()) {
-      boundPolls++;
+  /** Lets the loop alone run on any allowed processor, until the next {@link #bind}. */
+  void freeLoop() {
+    if (boundTo != UNBOUND) {
+      int unused = libc.sched_setaffinity(loop, MASK_BYTES, allowed);
     }
   }
 
-  private boolean bind() throws IOException {
-    int process = (int) ProcessHandle.current().pid();
-    int processor = Integer.parseInt(fields(loop).split(" ", -1)[PROCESSOR_FIELD]);
-    // Fails with more processors than a mask holds.
-    if (libc.sched_getaffinity(process, MASK_BYTES, allowed) != 0) {
-      return false;
+  /** Binds all threads to the processor on which the loop last ran. */
+  void bind() throws IOException {
+    int processor = loopProcessor();
+    if (boundTo == UNBOUND) {
+      // Fails with more processors than a mask holds.
+      if (libc.sched_getaffinity((int) ProcessHandle.current().pid(), MASK_BYTES, allowed) != 0) {
+        return;
+      }
+      allowAnyUnlessRestricted();
     }
-    allowAnyUnlessRestricted();
     long[] one = new long[MASK_WORDS];
     one[processor / Long.SIZE] = 1L << (processor % Long.SIZE);
-    // Whatever part of it succeeds is released later.
-    boolean unused = setForAllThreads(one);
-    return true;
+    if (processor == boundTo) {
+      int unused = libc.sched_setaffinity(loop, MASK_BYTES, one);
+    } else if (setForAllThreads(one)) {
+      boundTo = processor;
+    }
   }
 
   /** The kernel remembers a mask, so the present one would exclude what a cpuset gains later. */
@@ -109,9 +129,9 @@ final class QuotaAffinity implements AutoCloseable {
   }
 
   /** The second pass finds a thread that a bound one has started during the first. */
-  private void release() {
-    if (boundPolls > 0 && setForAllThreads(allowed) && setForAllThreads(allowed)) {
-      boundPolls = 0;
+  void release() {
+    if (boundTo != UNBOUND && setForAllThreads(allowed) && setForAllThreads(allowed)) {
+      boundTo = UNBOUND;
     }
   }
 
@@ -127,21 +147,20 @@ final class QuotaAffinity implements AutoCloseable {
     return true;
   }
 
-  /** Those after the thread's name, which may have spaces. */
-  private String fields(RandomAccessFile stat) throws IOException {
-    stat.seek(0);
-    String line = new String(buffer, 0, Math.max(0, stat.read(buffer)), ISO_8859_1);
+  private int loopProcessor() throws IOException {
+    loopStat.seek(0);
+    String line = new String(buffer, 0, Math.max(0, loopStat.read(buffer)), ISO_8859_1);
+    // The thread's name may have spaces.
     int name = line.lastIndexOf(") ");
     if (name < 0) {
-      throw new IOException("a thread has ended");
+      throw new IOException("the event loop has ended");
     }
-    return line.substring(name + 2);
+    return Integer.parseInt(line.substring(name + 2).split(" ", -1)[PROCESSOR_FIELD]);
   }
 
   @Override
   public void close() throws IOException {
-    try (compiler;
-        loop) {
+    try (loopStat) {
       release();
     }
   }

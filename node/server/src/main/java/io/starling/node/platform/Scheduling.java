@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +32,21 @@ public final class Scheduling {
 
   /** A tenth of the weight of other threads. */
   private static final int NICE = 10;
+
+  /**
+   * They work in bursts, most of all when a node joins or leaves, and no request waits for them.
+   */
+  private static final List<String> BACKGROUND =
+      List.of(
+          "C1 CompilerThre",
+          CONTROL,
+          "starling-scalin",
+          "starling-dimens",
+          "starling-stores",
+          "starling-files");
+
+  /** A third of the weight: a relief must still be decided beside a saturated loop. */
+  private static final int BACKGROUND_NICE = 5;
 
   private static final Duration LOOK = Duration.ofMillis(250);
 
@@ -95,19 +109,20 @@ public final class Scheduling {
     forThreads(COMPILER, thread -> libc.setpriority(PRIO_PROCESS, thread, NICE));
   }
 
-  /** Makes the compiler's low priority count within a small CPU quota: {@link QuotaAffinity}. */
+  /** Has the event loop go first within a small CPU quota: see {@link QuotaAffinity}. */
   public void shareQuota() {
-    List<Integer> compilers = new ArrayList<>();
     List<Integer> loops = new ArrayList<>();
-    forThreads(COMPILER, compilers::add);
     forThreads(Threads.LOOP, loops::add);
-    if (!compilers.isEmpty() && !loops.isEmpty() && !SHARED.getAndSet(true)) {
-      // Later compiler threads end when they are idle.
-      int compiler = Collections.min(compilers);
+    if (!loops.isEmpty() && !SHARED.getAndSet(true)) {
       Threads.daemon("starling-quota")
-          .newThread(() -> QuotaAffinity.run(libc, compiler, loops.getFirst()))
+          .newThread(() -> QuotaAffinity.run(libc, loops.getFirst(), this::lowerBackground))
           .start();
     }
+  }
+
+  /** Only a privileged process could raise them again. */
+  private void lowerBackground() {
+    forThreads(BACKGROUND, thread -> libc.setpriority(PRIO_PROCESS, thread, BACKGROUND_NICE));
   }
 
   /**
@@ -167,20 +182,24 @@ public final class Scheduling {
   }
 
   private static void forThreads(String name, IntConsumer change) {
+    forThreads(List.of(name), change);
+  }
+
+  private static void forThreads(List<String> names, IntConsumer change) {
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
       for (Path thread : threads) {
-        if (isNamed(thread, name)) {
+        if (isNamed(thread, names)) {
           change.accept(Integer.parseInt(thread.getFileName().toString()));
         }
       }
     } catch (IOException e) {
-      LOG.debug("Could not change the scheduling of thread {}", name, e);
+      LOG.debug("Could not change the scheduling of threads {}", names, e);
     }
   }
 
-  private static boolean isNamed(Path thread, String name) {
+  private static boolean isNamed(Path thread, List<String> names) {
     try {
-      return Files.readString(thread.resolve("comm")).startsWith(name);
+      return names.stream().anyMatch(Files.readString(thread.resolve("comm"))::startsWith);
     } catch (IOException ended) {
       return false;
     }

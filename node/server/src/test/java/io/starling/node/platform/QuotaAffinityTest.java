@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The test's own thread stands for a compiler that works, and the main thread for an idle one. */
+/** The main thread, which waits and so stays on its processor, stands for the event loop. */
 @EnabledOnOs(OS.LINUX)
 final class QuotaAffinityTest {
   private static final int ANY = 1024;
@@ -74,19 +74,15 @@ final class QuotaAffinityTest {
   }
 
   @Test
-  void allThreadsAreBoundWhileTheCompilerWorksAndReleasedNowAndThen() throws IOException {
-    try (QuotaAffinity affinity = new QuotaAffinity(libc, self(), waiting)) {
-      affinity.poll();
+  void allThreadsAreBoundAndOnlyTheLoopIsFreedNowAndThen() throws IOException {
+    try (QuotaAffinity affinity = new QuotaAffinity(libc, waiting)) {
+      affinity.bind();
       assertTrue(processors.keySet().containsAll(Set.of(self(), waiting)));
       assertEquals(Set.of(1), takeCounts());
-      for (int i = 1; i < QuotaAffinity.BOUND_POLLS_MAX; i++) {
-        affinity.poll();
-      }
-      assertEquals(Set.of(), takeCounts());
-      affinity.poll();
-      assertEquals(Set.of(ANY), takeCounts());
-      affinity.poll();
-      assertEquals(Set.of(1), takeCounts());
+      affinity.freeLoop();
+      assertEquals(Map.of(waiting, ANY), processors);
+      affinity.bind();
+      assertEquals(Map.of(waiting, 1), processors);
     }
     assertEquals(Set.of(ANY), takeCounts());
   }
@@ -94,17 +90,21 @@ final class QuotaAffinityTest {
   @Test
   void anOperatorsMaskIsRestored() throws IOException {
     taskset = 0x7;
-    try (QuotaAffinity affinity = new QuotaAffinity(libc, self(), waiting)) {
-      affinity.poll();
+    try (QuotaAffinity affinity = new QuotaAffinity(libc, waiting)) {
+      affinity.bind();
       assertEquals(Set.of(1), takeCounts());
+      affinity.freeLoop();
+      assertEquals(Set.of(3), takeCounts());
+      affinity.bind();
     }
     assertEquals(Set.of(3), takeCounts());
   }
 
   @Test
-  void nothingChangesWhileItIsIdle() throws IOException {
-    try (QuotaAffinity affinity = new QuotaAffinity(libc, waiting, self())) {
-      affinity.poll();
+  void nothingChangesUntilItIsBound() throws IOException {
+    try (QuotaAffinity affinity = new QuotaAffinity(libc, waiting)) {
+      affinity.freeLoop();
+      affinity.release();
     }
     assertEquals(Set.of(), takeCounts());
   }

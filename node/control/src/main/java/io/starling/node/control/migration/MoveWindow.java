@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 final class MoveWindow {
   /** From one start to the next while clients wait, so that the work still ends. */
-  static final Duration PAUSE = Duration.ofMillis(1_500);
+  static final Duration PAUSE = Duration.ofSeconds(1);
 
   private static final Duration DOUBLING = Duration.ofSeconds(1);
   private static final int DOUBLINGS_MAX = 10;

@@ -18,7 +18,7 @@ final class MovePace {
   static final double RATE_MIN = 8e6;
 
   /** While requests queue: enough for the work to end. */
-  static final double QUEUE_RATE_MIN = 2e6;
+  static final double QUEUE_RATE_MIN = 4e6;
 
   /** For each idle core, the rate with which copying begins. */
   private static final double FIRST_RATE = 40e6;
