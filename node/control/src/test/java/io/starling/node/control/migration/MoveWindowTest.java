@@ -117,7 +117,7 @@ class MoveWindowTest {
   void aQueueThatNeverEndsAtAnyInvolvedNodeLeavesOneMoveForEachPause(int node) {
     clients.waitingAt.add(id(node));
     run(30_000, true);
-    assertEquals(20, offers.size());
+    assertEquals(30, offers.size());
     assertTrue(mover.isYielding());
     run(300_000, true);
     assertEquals(SEGMENTS, offers.size());
@@ -279,7 +279,7 @@ class MoveWindowTest {
         mover.receive(id(4), new Declined(offer.number(), DeclineReason.TOO_MANY), now);
       }
     }
-    assertEquals(List.of(0, 1, 2, 3, 4, 5, 6), started());
+    assertEquals(List.of(0, 1, 2, 3, 4, 5, 6, 7, 8, 9), started());
   }
 
   @Test
@@ -305,7 +305,7 @@ class MoveWindowTest {
           mover.adopted(new Configuration(SEGMENTS + segment, 1, id(2), ids(1, 2, 3)), now);
     }
     run(6_000, true);
-    assertEquals(4, offers.size());
+    assertEquals(6, offers.size());
     for (int segment = SEGMENTS; segment < 2 * SEGMENTS; segment++) {
       var unused = mover.adopted(new Configuration(segment, 2, id(2), ids(2, 3, 4)), now);
     }

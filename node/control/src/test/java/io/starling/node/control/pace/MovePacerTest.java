@@ -77,17 +77,17 @@ class MovePacerTest {
   void withoutADeadlineTheEndIsPredictedAndTheRateRemembered() {
     runUntil(100);
     assertEquals(MoveDeadline.NONE, pace().deadline());
-    assertEquals(2_900, pace().secondsLeft(), 60);
-    assertEquals(5.8e9, (double) pace().remainingBytes(), 5e7);
+    assertEquals(1_400, pace().secondsLeft(), 30);
+    assertEquals(5.6e9, (double) pace().remainingBytes(), 5e7);
     runUntil(4_000);
-    assertEquals(3_000, second, 5);
+    assertEquals(1_500, second, 5);
     for (int i = 0; i < 10; i++) {
       rate = 0;
       step();
     }
     assertEquals(PaceLimit.NONE, pace().limit());
-    assertEquals(2e6, PaceReport.fillRate(reports.values()), 2e4);
-    assertEquals(2e6, pace().copyBytesPerSecond(), 1e5);
+    assertEquals(4e6, PaceReport.fillRate(reports.values()), 2e4);
+    assertEquals(4e6, pace().copyBytesPerSecond(), 1e5);
   }
 
   @Test
