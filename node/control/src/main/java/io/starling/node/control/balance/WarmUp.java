@@ -15,7 +15,7 @@ import java.util.List;
  * <pre>
  * COLD    -> WARMING: it has been there for a while, has ended its scratch load, and holds some
  *                     copies
- * WARMING -> WARM:    the time has passed
+ * WARMING -> WARM:    the time has passed, not counting that in which it was saturated
  * any     -> COLD:    it has started again, or ails
  * </pre>
  *
@@ -67,6 +67,7 @@ final class WarmUp {
     if (length.isZero()) {
       return;
     }
+    long elapsedNanos = atNanos - nowNanos;
     nowNanos = atNanos;
     fairShare = (double) roles / Math.max(1, statuses.size());
     asked =
@@ -79,6 +80,12 @@ final class WarmUp {
         runners.put(status.nodeId(), new Runner(incarnation, nowNanos, /* cold= */ true));
       } else if (before.cold && mayLead(status.report(), nowNanos - before.sinceNanos)) {
         runners.put(status.nodeId(), new Runner(incarnation, nowNanos, /* cold= */ false));
+      } else if (!before.cold
+          && isWarming(status.nodeId())
+          && status.report().load().isSaturated()) {
+        runners.put(
+            status.nodeId(),
+            new Runner(incarnation, before.sinceNanos + elapsedNanos, /* cold= */ false));
       }
     }
     runners.forgetAbsent(statuses);

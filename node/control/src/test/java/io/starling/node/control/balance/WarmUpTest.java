@@ -72,6 +72,16 @@ class WarmUpTest {
   }
 
   @Test
+  void getsNoFurtherRolesWhileItIsSaturated() {
+    int before = rolesAfter(15);
+    world.loopCounts.put(id(4), 1);
+    world.saturated.add(id(4));
+    assertEquals(before, rolesAfter(100));
+    world.saturated.clear();
+    assertEquals(Integer.MAX_VALUE, rolesAfter(14));
+  }
+
+  @Test
   void mayLeadAllAtOnceIfTheSettingsSaySo() {
     warmUp = new WarmUp(Duration.ZERO, 3);
     assertEquals(Integer.MAX_VALUE, rolesAfter(1));
