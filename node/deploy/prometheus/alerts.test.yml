@@ -60,6 +60,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'starling_backups_out_of_sync{job="starling",instance="a"}', values: 0+0x20 9+0x40}
+      - {series: 'starling_backups_out_of_sync{job="starling-ok",instance="a"}', values: 0+0x20 85+0x2 0+0x40}
+    alert_rule_test:
+      - {alertname: StarlingBackupsLag, eval_time: 33m}
+      - alertname: StarlingBackupsLag
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: starling}
+            exp_annotations:
+              summary: "Backups in starling cannot keep up with the writes. Check their links and disks."
+
+  - interval: 1m
+    input_series:
       - {series: 'starling_segments_in_too_few_zones{job="starling",instance="a"}', values: 1+0x90}
       - {series: 'starling_segments_in_too_few_zones{job="starling-ok",instance="a"}', values: 0+0x90}
     alert_rule_test:

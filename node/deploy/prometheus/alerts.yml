@@ -36,6 +36,13 @@ groups:
         annotations:
           summary: "Segments of {{ $labels.job }} have no copy in some zone. Add room there."
 
+      - alert: StarlingBackupsLag
+        expr: avg_over_time((sum by (job) (starling_backups_out_of_sync) > bool 0)[10m:1m]) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Backups in {{ $labels.job }} cannot keep up with the writes. Check their links and disks."
+
       - alert: StarlingPartitioned
         expr: min by (job) (starling_nodes_present) < count by (job) (starling_nodes_present)
         for: 5m

@@ -38,12 +38,18 @@ public final class BulkSource {
    */
   private static final int FRAME_FACTOR = 4;
 
+  /** The window has one more frame for each such part of the round trip: 130 MB/s at full size. */
+  private static final long NANOS_PER_FRAME = 2_000_000;
+
+  private static final int FRAMES_FOR_DISTANCE_MAX = 28;
+
   private final Conversation conversation;
   private final SyncSettings settings;
   private final SegmentCopy copy;
   private final SliceWalk slices;
   private final CopyWorker worker;
   private final IntSupplier frameBytesMax;
+  private final int framesForDistance;
   private final Deque<byte[]> frames = new ArrayDeque<>();
   private final Deque<Key> omitted = new ArrayDeque<>();
   private boolean started;
@@ -53,15 +59,22 @@ public final class BulkSource {
 
   /**
    * @param frameBytesMax what the throttle allows at present
+   * @param distanceNanos the round trip to the target when nothing queues
    */
   public BulkSource(
-      SyncChannel channel, SegmentCopy copy, CopyWorker worker, IntSupplier frameBytesMax) {
+      SyncChannel channel,
+      SegmentCopy copy,
+      CopyWorker worker,
+      IntSupplier frameBytesMax,
+      long distanceNanos) {
     this.conversation = new Conversation(channel);
     this.settings = channel.settings();
     this.copy = copy;
     this.slices = copy.slices();
     this.worker = worker;
     this.frameBytesMax = frameBytesMax;
+    this.framesForDistance =
+        Math.clamp(distanceNanos / NANOS_PER_FRAME, 0, FRAMES_FOR_DISTANCE_MAX);
   }
 
   /** Begins, unless it has. Any step may throw what the store throws, after it has given up. */
@@ -104,7 +117,7 @@ public final class BulkSource {
     if (conversation.isOver()) {
       return;
     }
-    while (!frames.isEmpty() && framesSent - framesReceived < settings.windowFrames()) {
+    while (!frames.isEmpty() && framesSent - framesReceived < window()) {
       conversation.send(new SyncFrame(conversation.syncId(), framesSent++, frames.remove()));
     }
     if (encoding || frames.size() >= settings.windowFrames()) {
@@ -116,6 +129,11 @@ public final class BulkSource {
       conversation.send(new SyncEnd(conversation.syncId(), framesSent));
       conversation.finish(new SyncOutcome.Served());
     }
+  }
+
+  /** It opens with the acknowledgements, so a narrow link gets no burst before the pace acts. */
+  private int window() {
+    return settings.windowFrames() + Math.min(framesReceived, framesForDistance);
   }
 
   private SliceImage nextImage() {

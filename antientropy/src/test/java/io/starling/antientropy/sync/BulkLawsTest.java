@@ -59,7 +59,8 @@ class BulkLawsTest {
               channel(message -> target.received(message, 0), outcome -> {}),
               original,
               worker(),
-              () -> random.nextInt(40, 900));
+              () -> random.nextInt(40, 900),
+              random.nextLong(100_000_000));
       target = new BulkTarget(channel(this::toSource, outcomes::add), offer, worker(), 0);
       queue().add(() -> target.start(() -> store));
       interleave(random.nextInt(40));

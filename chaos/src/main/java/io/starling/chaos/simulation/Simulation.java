@@ -198,6 +198,7 @@ public final class Simulation {
   private void live() {
     // Moves must end although some nodes have a queue for the whole run.
     cluster.machines().forEach(machine -> machine.setClientsWait(machine.id().low() % 7 == 0));
+    cluster.separateZones();
     upgrade.start();
     if (setup.changesLayout()) {
       applications.expectTransfers();

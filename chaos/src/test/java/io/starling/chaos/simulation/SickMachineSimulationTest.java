@@ -8,6 +8,7 @@ import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.chaos.simulation.scenario.Stage;
 import io.starling.chaos.simulation.world.DiskImage;
+import io.starling.chaos.simulation.world.LinkQuality;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.Ailment;
 import io.starling.storage.id.NodeId;
@@ -77,6 +78,29 @@ class SickMachineSimulationTest {
     stage.cut(ends, ends);
     stage.pass(PROMISED.multipliedBy(2));
     assertFalse(ends.stream().anyMatch(this::leads));
+    stage.cluster().network().heal();
+    finish();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aMoveBesideASlowMemberLosesNothingWhenThePrimaryDies(long seed) {
+    open(seed, 4);
+    machines.forEach(other -> stage.slow(sick, other, Duration.ofMillis(160)));
+    assertYields(Ailment.NETWORK);
+    Machine primary = stage.primary(0);
+    Machine leaving = stage.backups(0).stream().filter(it -> it != sick).findAny().orElseThrow();
+    stage
+        .cluster()
+        .network()
+        .setQuality(
+            primary.index(), sick.index(), LinkQuality.HEALTHY.slower(160_000_000).losing(40));
+    leaving.drain();
+    stage.await("the move", () -> !stage.latest(0).hasMember(leaving.id()));
+    primary.crash();
+    stage.pass(Duration.ofSeconds(5));
+    primary.start();
+    leaving.undrain();
     stage.cluster().network().heal();
     finish();
   }

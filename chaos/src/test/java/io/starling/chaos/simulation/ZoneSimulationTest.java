@@ -12,6 +12,7 @@ import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.chaos.simulation.planted.PlantedBug;
 import io.starling.chaos.simulation.scenario.Stage;
 import io.starling.gossip.status.NodeLifecycle;
+import io.starling.node.quota.MemoryLimit;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,34 @@ class ZoneSimulationTest {
     stage.await("the repair", () -> holds(far));
     assertFalse(leads(far));
     stage.cluster().network().heal();
+    finish();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void aSteadyDistanceIsMeasuredAndIsNoAilment(long seed) {
+    stage =
+        new Stage(
+            seed,
+            drawn ->
+                drawn.replicas() == 3
+                    && drawn.machines() == 3
+                    && drawn.startsWith() == 3
+                    && drawn.load() != null
+                    && drawn.replica().lease().length().toMillis() > 400
+                    && !drawn.disksFill()
+                    && drawn.memory().equals(MemoryLimit.NONE),
+            Sabotage.NONE);
+    stage.open();
+    Machine far = stage.primary(0);
+    for (Machine other : stage.backups(0)) {
+      stage.cluster().network().setDistance(far.index(), other.index(), 25_000_000);
+      stage.cluster().network().setDistance(other.index(), far.index(), 25_000_000);
+    }
+    stage.pass(Duration.ofSeconds(40));
+    assertEquals(NodeLifecycle.STAYS, far.process().lifecycle());
+    assertEquals(50, far.process().health().majorityMillis(), 2);
+    assertTrue(holds(far));
     finish();
   }
 

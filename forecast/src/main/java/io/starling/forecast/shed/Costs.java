@@ -6,7 +6,7 @@ package io.starling.forecast.shed;
  * @param room the less room the target's reserve has left, the more
  * @param transfer bytes over bandwidth
  * @param disruption what earlier moves did to clients
- * @param distance round trips to where it goes
+ * @param distance round trips to where it goes, and from a new primary to its majority
  * @param coLocation parting from segments that are accessed together with it
  * @param recency it has been moved not long ago
  */

@@ -103,6 +103,10 @@ final class Guards<N extends Comparable<N>> {
         : filter.against(shift.move(view.self(), name));
   }
 
+  double addedWriteMillis(Shift<N> shift, int target) {
+    return filter.addedWriteMillis(shift.move(view.self(), standing.node(target).id()));
+  }
+
   /** Whether a segment in trouble is better off there. */
   private boolean isRelief(int target, boolean endsOverload) {
     double addedMillis = standing.node(target).roundTripMillis();

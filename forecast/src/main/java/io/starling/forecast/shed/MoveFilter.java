@@ -13,6 +13,11 @@ public interface MoveFilter<N extends Comparable<N>> {
   /** Why a move must not start, or null if it may. */
   @Nullable Verdict against(Move<N> move);
 
+  /** By how much a move delays each write of its segment; a rule counts that as a cost. */
+  default double addedWriteMillis(Move<N> move) {
+    return 0;
+  }
+
   /** Allows every move. */
   static <N extends Comparable<N>> MoveFilter<N> none() {
     return move -> null;

@@ -59,10 +59,11 @@ final class MoveScore<N extends Comparable<N>> {
   Costs costs(Shift<N> shift, int target) {
     NodeView<N> node = utilisation.node(target);
     double lost = coLocationLost(shift, node.id());
+    double added = shift.movesRole() ? guards.addedWriteMillis(shift, target) : 0;
     return shift.roleOnly()
-        ? pricing.ofRole(shift.segment(), shift.share(), lost)
+        ? pricing.ofRole(shift.segment(), shift.share(), lost, added)
         : pricing.ofCopy(
-            shift.segment(), node, shift.share(), utilisation.reserveFree(target), lost);
+            shift.segment(), node, shift.share(), utilisation.reserveFree(target), lost, added);
   }
 
   Explanation<N> explanation(Shift<N> shift, int target, double bar, Verdict verdict) {

@@ -33,13 +33,15 @@ final class Pricing<N extends Comparable<N>> {
    *
    * @param load that moves, as a share of the mean utilisation
    * @param coLocationLost share of the segments it is accessed with that it would part from
+   * @param addedWriteMillis by which the new primary is farther from a majority
    */
   Costs ofCopy(
       SegmentView<N> segment,
       NodeView<N> target,
       double load,
       double reserveFree,
-      double coLocationLost) {
+      double coLocationLost,
+      double addedWriteMillis) {
     double factor = policy.costFactor();
     double seconds = policy.transferSeconds(segment.bytes());
     double fill = reserveFree > 0 ? segment.bytes() / reserveFree : 1;
@@ -49,9 +51,13 @@ final class Pricing<N extends Comparable<N>> {
         factor * load * ROOM * fill * fill,
         transfer(policy, segment.bytes()),
         factor * rise * (seconds + SWITCH_SECONDS) / LASTS_SECONDS,
-        factor * load * DISTANCE * millis / (millis + DISTANCE_MILLIS),
+        distance(load, millis) + distance(load, addedWriteMillis),
         factor * load * CO_LOCATION * coLocationLost,
         factor * load * recency(segment));
+  }
+
+  private double distance(double load, double millis) {
+    return policy.costFactor() * load * DISTANCE * millis / (millis + DISTANCE_MILLIS);
   }
 
   static double transfer(Policy policy, double bytes) {
@@ -59,13 +65,14 @@ final class Pricing<N extends Comparable<N>> {
   }
 
   /** The terms for a primary role: it ships nothing, and the members are where they were. */
-  Costs ofRole(SegmentView<N> segment, double load, double coLocationLost) {
+  Costs ofRole(
+      SegmentView<N> segment, double load, double coLocationLost, double addedWriteMillis) {
     double factor = policy.costFactor();
     return new Costs(
         0,
         0,
         factor * view.past().latencyRise() * SWITCH_SECONDS / LASTS_SECONDS,
-        0,
+        distance(load, addedWriteMillis),
         factor * load * CO_LOCATION * coLocationLost,
         factor * load * recency(segment));
   }

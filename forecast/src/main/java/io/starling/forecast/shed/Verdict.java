@@ -33,7 +33,8 @@ public enum Verdict {
   SPACE_GOES_FIRST("copies that free space go first"),
   TARGET_FILLS_FIRST("the target would be full before this node"),
   REQUEST_IGNORED("the segment's primary did not carry out a recent request to move it"),
-  TARGET_LOOP_FULL("the move would overload one of the target's event loops");
+  TARGET_LOOP_FULL("the move would overload one of the target's event loops"),
+  TARGET_FAR("the target is far from a majority, and nearer members can carry the role");
 
   private final String text;
 

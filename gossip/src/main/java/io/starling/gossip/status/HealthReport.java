@@ -12,6 +12,9 @@ import java.util.List;
  * @param silent members that do not answer its pings, at most {@link #SILENT_MAX}
  * @param clockOffsetMillis by how much its clock is ahead of the time that it uses; otherwise 0
  * @param clockDisputed whether it uses its own clock, and the offset is that from a peer's
+ * @param majorityMillis the round trip in which it reaches a majority of a typical segment; at
+ *     least 1, or 0 if unknown
+ * @param late its backups that acknowledge much later than the others, at most {@link #SILENT_MAX}
  */
 public record HealthReport(
     float risk,
@@ -19,7 +22,9 @@ public record HealthReport(
     Ailment ailment,
     List<NodeId> silent,
     long clockOffsetMillis,
-    boolean clockDisputed) {
+    boolean clockDisputed,
+    int majorityMillis,
+    List<NodeId> late) {
 
   public static final int SILENT_MAX = 16;
 
@@ -35,12 +40,14 @@ public record HealthReport(
       throw new IllegalArgumentException("too many health signals: " + signs.size());
     }
     signs.forEach(sign -> Amount.require("sign", sign));
+    majorityMillis = Math.max(0, majorityMillis);
+    late = List.copyOf(late.subList(0, Math.min(late.size(), SILENT_MAX)));
     signs = List.copyOf(signs);
     silent = List.copyOf(silent.subList(0, Math.min(silent.size(), SILENT_MAX)));
   }
 
   /** Of a node in which its peers see nothing wrong. */
   public HealthReport(float risk, List<Float> signs) {
-    this(risk, signs, Ailment.NONE, List.of(), 0, false);
+    this(risk, signs, Ailment.NONE, List.of(), 0, false, 0, List.of());
   }
 }

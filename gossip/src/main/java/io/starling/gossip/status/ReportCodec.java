@@ -80,12 +80,11 @@ final class ReportCodec {
         .addAllSigns(report.health().signs())
         .setYields(report.leave() == NodeLifecycle.YIELDS)
         .setAilment(number(report.health().ailment()))
-        .addAllSilent(
-            report.health().silent().stream()
-                .flatMap(node -> Stream.of(node.high(), node.low()))
-                .toList())
+        .addAllSilent(numbers(report.health().silent()))
+        .addAllLate(numbers(report.health().late()))
         .setClockOffsetMillis(report.health().clockOffsetMillis())
         .setClockDisputed(report.health().clockDisputed())
+        .setMajorityMillis(report.health().majorityMillis())
         .addAllHeaviest(report.heaviest().stream().map(ReportCodec::encode).toList())
         .build();
   }
@@ -180,11 +179,19 @@ final class ReportCodec {
         PaceCodec.decode(wire.getPace()));
   }
 
-  private static HealthReport health(Report wire) {
-    List<NodeId> silent = new ArrayList<>();
-    for (int i = 0; i + 1 < wire.getSilentCount(); i += 2) {
-      silent.add(new NodeId(wire.getSilent(i), wire.getSilent(i + 1)));
+  private static List<Long> numbers(List<NodeId> nodes) {
+    return nodes.stream().flatMap(node -> Stream.of(node.high(), node.low())).toList();
+  }
+
+  private static List<NodeId> nodes(List<Long> numbers) {
+    List<NodeId> nodes = new ArrayList<>();
+    for (int i = 0; i + 1 < numbers.size(); i += 2) {
+      nodes.add(new NodeId(numbers.get(i), numbers.get(i + 1)));
     }
+    return nodes;
+  }
+
+  private static HealthReport health(Report wire) {
     Ailment ailment =
         Arrays.stream(Ailment.values())
             .filter(each -> number(each) == wire.getAilment())
@@ -194,9 +201,11 @@ final class ReportCodec {
         wire.getRisk(),
         wire.getSignsList(),
         ailment,
-        silent,
+        nodes(wire.getSilentList()),
         wire.getClockOffsetMillis(),
-        wire.getClockDisputed());
+        wire.getClockDisputed(),
+        wire.getMajorityMillis(),
+        nodes(wire.getLateList()));
   }
 
   private static int number(Ailment ailment) {

@@ -50,6 +50,7 @@ public enum Invariant {
   I45("a node disowns its copies only if its disk was rolled back"),
   I46("a clock that was found wrong never sets the time, and nodes that meet use one time"),
   I47("only a death, a drain, a stop or a failing disk costs a segment a zone"),
+  I48("a node grants no copy that would make it refuse writes"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

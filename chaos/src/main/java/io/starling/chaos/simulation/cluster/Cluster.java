@@ -61,6 +61,15 @@ public final class Cluster implements Post {
     }
   }
 
+  /** Puts the zones as far apart as the run has drawn. */
+  public void separateZones() {
+    for (int from = 0; from < machines.size(); from++) {
+      for (int to = 0; to < machines.size(); to++) {
+        network.setDistance(from, to, character.distance(from, to).toNanos() / 2);
+      }
+    }
+  }
+
   /** The first machine founds the cluster, some others join it at once. */
   public void start(int featureLevel) {
     start(featureLevel, 1);

@@ -25,7 +25,9 @@ import io.starling.node.control.balance.DecisionLog;
 import io.starling.node.control.balance.SpreadSettings;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage.Granted;
 import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.Offer;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.MoveKind;
@@ -38,6 +40,7 @@ import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.throttle.AcknowledgementTimes;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.node.shard.Shard;
 import io.starling.storage.id.NodeId;
@@ -47,6 +50,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the server's {@link Controller} on a simulated node, as its input and output. */
 final class NodeControl implements ControllerInput, ControllerOutput {
@@ -72,6 +76,8 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   private final ControllerSettings settings;
   private final Controller controller;
   private final ZoneWatch zones;
+  private final MemoryWatch memory = new MemoryWatch();
+  private @Nullable Offer offered;
   private List<NodeStatus> statuses = List.of();
   private NodeLifecycle ordered = NodeLifecycle.STAYS;
   private int traced;
@@ -134,6 +140,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
       controller.placement().leave(ordered);
     }
     zones.tick(members().stream().map(Member::nodeId).filter(this::isSound).toList());
+    memory.tick(segments());
     controller.tick(machine.now());
     List<DecisionLog.Entry> entries = controller.balancer().log().entries();
     entries.stream().skip(traced).forEach(entry -> trace(entry.segment(), entry.what()));
@@ -178,6 +185,25 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   void receive(NodeId from, StatusMessage message) {
     exchange.onMessage(machine.now().monotonicNanos(), from, message);
     readStatuses();
+  }
+
+  void receive(NodeId from, MigrationMessage message, Now now) {
+    offered = message instanceof Offer offer ? offer : null;
+    controller.receive(from, message, now);
+    offered = null;
+  }
+
+  /** Moves by an operator, forced drains and the growth to three copies have no limit. */
+  private void checkMemory(Offer offer) {
+    Configuration known = configurations.of(offer.segment());
+    MemoryLimit limit = trueMemoryLimit();
+    boolean exempt =
+        !limit.refuses()
+            || offer.kind() == MoveKind.MANUAL
+            || hasHeardOfForce()
+            || known == null
+            || known.members().size() < Math.min(3, context.character().replicas());
+    memory.granted(offer, exempt ? 0 : limit.bytes());
   }
 
   private void readStatuses() {
@@ -231,9 +257,13 @@ final class NodeControl implements ControllerInput, ControllerOutput {
     return load.announcements();
   }
 
-  /** Copies wait for memory until the faults stop. Then they get room, as from an operator. */
   @Override
   public MemoryLimit memoryLimit() {
+    return context.sabotage().memoryLimit(trueMemoryLimit());
+  }
+
+  /** Copies wait for memory until the faults stop. Then they get room, as from an operator. */
+  private MemoryLimit trueMemoryLimit() {
     MemoryLimit limit = context.character().memory();
     return context.witness().moves().isCalm() && limit.bytes() > 0
         ? new MemoryLimit(DISK_BYTES, limit.policy())
@@ -256,6 +286,13 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   @Override
   public boolean hasWaitingClients(NodeId node) {
     return shard.waitingClients().areAt(node, machine.now().monotonicNanos());
+  }
+
+  @Override
+  public SortedMap<NodeId, AcknowledgementTimes.Sum> takeAcknowledgementTimes() {
+    SortedMap<NodeId, AcknowledgementTimes.Sum> sums = new TreeMap<>();
+    shard.acknowledgements().drainInto(sums);
+    return sums;
   }
 
   @Override
@@ -328,6 +365,9 @@ final class NodeControl implements ControllerInput, ControllerOutput {
               settings.policy().freeze().toNanos(),
               moved.reliefs() > 0 && (sawSaturation || !settings.forecaster().distance().isZero()));
     }
+    if (message instanceof Granted && offered != null) {
+      checkMemory(offered);
+    }
     context.witness().tally().said(message);
     context.post().send(machine, to, new PeerMessage.Migration(message));
   }
@@ -342,6 +382,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
 
   @Override
   public void admit(SortedSet<Integer> segments) {
+    memory.admitted(segments);
     shard.admit(segments);
   }
 

@@ -253,8 +253,7 @@ public final class NodeProcess {
         }
         shard.receive(from, lease.message(), now);
       }
-      case PeerMessage.Migration migration ->
-          control.controller().receive(from, migration.message(), now);
+      case PeerMessage.Migration migration -> control.receive(from, migration.message(), now);
       case PeerMessage.Status status -> control.receive(from, status.message());
       case PeerMessage.Membership membership -> peers.receive(from, membership);
       case PeerMessage.WakeUp wakeUp -> port.wake(wakeUp.number());

@@ -168,6 +168,20 @@ public record RunCharacter(
         large);
   }
 
+  /**
+   * The round trip between two machines. The last zone is far from the others, by a sixteenth to an
+   * eighth of a lease; in one run of four, all zones are. Drawn as below.
+   */
+  Duration distance(int machine, int other) {
+    if (zones < 2 || machine % zones == other % zones) {
+      return Duration.ZERO;
+    }
+    boolean far = tick.toMillis() % 4 == 0 || Math.max(machine % zones, other % zones) == zones - 1;
+    return far
+        ? replica.lease().length().dividedBy(8 + gossip.toMillis() % 9)
+        : Duration.ofMillis(1);
+  }
+
   /** Whether all wall clocks agree, except those that a fault makes wrong. */
   public boolean keepsClocksRight() {
     return wallOffMax.compareTo(CLOCKS_KEPT_RIGHT) <= 0;

@@ -5,6 +5,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.level.NodeLevel;
+import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Ordering;
@@ -56,6 +57,11 @@ public interface Sabotage {
 
   /** The members as a node's controller sees them. */
   default List<Member> members(List<Member> real) {
+    return real;
+  }
+
+  /** The memory limit that a controller knows. */
+  default MemoryLimit memoryLimit(MemoryLimit real) {
     return real;
   }
 

@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.planted;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.membership.Member;
+import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
@@ -28,6 +29,14 @@ final class BrokenMoves {
           message instanceof LearnerReport it && it.state() == State.EQUAL
               ? new LearnerReport(it.segment(), it.epoch(), it.term(), State.STAGED)
               : message);
+    }
+  }
+
+  /** Controllers know of no memory limit. */
+  static final class KnowsNoMemory implements Sabotage {
+    @Override
+    public MemoryLimit memoryLimit(MemoryLimit real) {
+      return MemoryLimit.NONE;
     }
   }
 

@@ -441,7 +441,9 @@ public enum PlantedBug {
       "a node matches groups against the whole of a tagged key",
       BrokenRerouting::overlooksTags),
   BLIND_GUARD(
-      List.of(Invariant.I47), "the guard of moves knows no zones", BrokenMoves.KnowsNoZones::new);
+      List.of(Invariant.I47), "the guard of moves knows no zones", BrokenMoves.KnowsNoZones::new),
+  GENEROUS_GUARD(
+      List.of(Invariant.I48), "the guard of moves ignores memory", BrokenMoves.KnowsNoMemory::new);
 
   @SuppressWarnings("ImmutableEnumChecker") // From List.of.
   private final List<Invariant> breaks;

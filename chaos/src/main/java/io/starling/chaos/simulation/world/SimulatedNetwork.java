@@ -18,6 +18,7 @@ public final class SimulatedNetwork {
   private final EventQueue queue;
   private final RandomGenerator[][] random;
   private final LinkQuality[][] quality;
+  private final long[][] distanceNanos;
   private final boolean[][] cut;
   private final long[][] lastArrivalNanos;
   private final long[][] lastConnectedNanos;
@@ -30,6 +31,7 @@ public final class SimulatedNetwork {
     this.queue = queue;
     this.random = new RandomGenerator[machines][machines];
     this.quality = new LinkQuality[machines][machines];
+    this.distanceNanos = new long[machines][machines];
     this.cut = new boolean[machines][machines];
     this.lastArrivalNanos = new long[machines][machines];
     this.lastConnectedNanos = new long[machines][machines];
@@ -68,7 +70,7 @@ public final class SimulatedNetwork {
   }
 
   private void arriveOnce(int from, int to, LinkQuality link, Arrival arrival) {
-    long at = queue.nowNanos() + link.delayNanos(random[from][to]);
+    long at = queue.nowNanos() + distanceNanos[from][to] + link.delayNanos(random[from][to]);
     boolean inOrder = !link.reorders(random[from][to]);
     if (inOrder) {
       at = Math.max(at, lastArrivalNanos[from][to] + IN_ORDER_GAP_NANOS);
@@ -92,7 +94,7 @@ public final class SimulatedNetwork {
    */
   public void carryConnected(int from, int to, Runnable arrival, Runnable lost) {
     LinkQuality link = quality[from][to];
-    long at = queue.nowNanos() + link.delayNanos(random[from][to]);
+    long at = queue.nowNanos() + distanceNanos[from][to] + link.delayNanos(random[from][to]);
     while (link.loses(random[from][to])) {
       at += REPEATED_AFTER_NANOS;
     }
@@ -124,6 +126,11 @@ public final class SimulatedNetwork {
   public void setCut(int from, int to, boolean isCut) {
     cut[from][to] = isCut && !healed;
     changedNanos[from][to] = queue.nowNanos();
+  }
+
+  /** Delays every message of a link for good. That is no fault, and healing does not end it. */
+  public void setDistance(int from, int to, long oneWayNanos) {
+    distanceNanos[from][to] = oneWayNanos;
   }
 
   /** From now on a link is like this. */

@@ -11,6 +11,7 @@ import io.starling.node.ping.PeerExperience;
 import io.starling.node.ping.Vitals;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.throttle.AcknowledgementTimes;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -65,6 +66,11 @@ public interface ControllerInput {
   /** Whether requests queue at this node or at a peer that has answered its heartbeats. */
   default boolean hasWaitingClients(NodeId node) {
     return false;
+  }
+
+  /** How long the backups of this node's primaries have taken since the last call. */
+  default SortedMap<NodeId, AcknowledgementTimes.Sum> takeAcknowledgementTimes() {
+    return Collections.emptySortedMap();
   }
 
   /** Reads the load counters. */

@@ -13,6 +13,9 @@ import io.starling.node.control.health.AilmentWatch;
 import io.starling.node.control.health.DiskTrend;
 import io.starling.node.control.health.Evacuation;
 import io.starling.node.control.health.FailureWatch;
+import io.starling.node.control.health.FarNodes;
+import io.starling.node.control.health.LateBackups;
+import io.starling.node.control.health.MajorityTime;
 import io.starling.node.control.health.Symptoms;
 import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.ping.PeerExperience;
@@ -21,7 +24,9 @@ import io.starling.node.ping.Vitals;
 import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.storage.id.NodeId;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -39,6 +44,8 @@ final class HealthMonitor {
   private final FailureWatch watch;
   private final AilmentWatch ailments = new AilmentWatch();
   private final DiskTrend disk = new DiskTrend();
+  private final MajorityTime majority;
+  private SortedMap<NodeId, Integer> distances = Collections.emptySortedMap();
   private final RecentValues syncMillis = new RecentValues(SYNC_SAMPLES);
   private long symptomSyncMillis;
   private FailureModel saved;
@@ -56,6 +63,7 @@ final class HealthMonitor {
     this.placement = placement;
     this.output = output;
     this.saved = saved;
+    this.majority = new MajorityTime(self);
     this.watch = new FailureWatch(self, settings.spread().replicas(), saved, lifecycles);
   }
 
@@ -70,6 +78,9 @@ final class HealthMonitor {
     boolean saturated =
         input.statuses().stream()
             .anyMatch(each -> each.nodeId().equals(self) && each.report().load().isSaturated());
+    majority.observe(
+        input.configurations().all(), peers.distances(), saturated, load.load().loopLagMillis());
+    distances = peers.distances();
     Ailment before = ailments.ailment();
     Symptoms symptoms =
         new Symptoms(
@@ -102,7 +113,9 @@ final class HealthMonitor {
             ailments.ailment(),
             peers.silent(),
             peers.clock().offsetMillis(),
-            peers.clock().isDisputed());
+            peers.clock().isDisputed(),
+            majority.millis(),
+            LateBackups.among(input.takeAcknowledgementTimes(), distances));
   }
 
   HealthReport report() {
@@ -137,7 +150,9 @@ final class HealthMonitor {
             next == NodeLifecycle.AILS, degraded && paused ? "moves are paused" : watch.signs());
       }
     }
-    tellDataPlane(statuses, now);
+    SortedSet<NodeId> far = FarNodes.among(statuses);
+    placement.avoidAsPrimaries(far);
+    tellDataPlane(statuses, far, now);
   }
 
   private SortedSet<NodeId> failingDisks(List<NodeStatus> statuses) {
@@ -154,14 +169,15 @@ final class HealthMonitor {
     return status.nodeId().equals(self) ? report : status.report().health();
   }
 
-  private void tellDataPlane(List<NodeStatus> statuses, Now now) {
+  private void tellDataPlane(List<NodeStatus> statuses, SortedSet<NodeId> far, Now now) {
     TreeSet<NodeId> nodes = new TreeSet<>();
     for (NodeStatus status : statuses) {
       if (healthOf(status).ailment() != Ailment.NONE) {
         nodes.add(status.nodeId());
       }
     }
-    AilingNodes next = new AilingNodes(nodes, ailments.abdicates(now.monotonicNanos()));
+    AilingNodes next =
+        new AilingNodes(nodes, ailments.abdicates(now.monotonicNanos()), far, distances);
     if (!next.equals(ailing)) {
       ailing = next;
       output.setAiling(next);

@@ -38,6 +38,7 @@ public final class Pings {
 
   private static final class Peer {
     final RecentValues roundTrips = new RecentValues(SAMPLES);
+    final Distance distance = new Distance();
     long answeredAtNanos;
     @Nullable Long answeredPingSentNanos;
     long pingedUsAtNanos;
@@ -128,6 +129,7 @@ public final class Pings {
           peer.answeredAtNanos = now.monotonicNanos();
           peer.answeredPingSentNanos = pong.sentNanos();
           peer.roundTrips.add(TimeUnit.NANOSECONDS.toMillis(nanos));
+          peer.distance.add(TimeUnit.NANOSECONDS.toMillis(nanos));
         }
       }
     }
@@ -149,16 +151,31 @@ public final class Pings {
   public synchronized PeerExperience experience(Now now) {
     List<Ping> pings = new ArrayList<>();
     List<NodeId> silent = new ArrayList<>();
+    TreeMap<NodeId, Integer> distances = new TreeMap<>();
     peers.forEach(
         (node, peer) -> {
           if (peer.latest != null && now.monotonicNanos() - peer.pingedUsAtNanos < OPINION_NANOS) {
-            pings.add(peer.latest);
+            pings.add(withoutDistance(peer.latest, peer.distance.millis()));
+          }
+          if (peer.distance.millis() != PingMessage.UNKNOWN) {
+            distances.put(node, peer.distance.millis());
           }
           if (peer.isSilent(now.monotonicNanos())) {
             silent.add(node);
           }
         });
-    return new PeerExperience(pings, silent, lateness.median(), time.report(now));
+    return new PeerExperience(pings, silent, lateness.median(), time.report(now), distances);
+  }
+
+  /** A steady delay is no sign of sickness. */
+  private static Ping withoutDistance(Ping ping, int distanceMillis) {
+    return distanceMillis <= 0 || ping.yourMillis() == PingMessage.UNKNOWN
+        ? ping
+        : new Ping(
+            ping.sentNanos(),
+            ping.vitals(),
+            Math.max(0, ping.yourMillis() - distanceMillis),
+            ping.othersMillis());
   }
 
   public synchronized ClockReport clock(Now now) {

@@ -68,7 +68,8 @@ final class BulkSender {
             new SyncChannel(request.syncId(), settings, output),
             copy,
             this::offload,
-            context.moveBudget()::frameBytesMax);
+            context.moveBudget()::frameBytesMax,
+            context.distanceNanos(learner));
     transfers.put(
         learner, new Transfer(request, source, context.nanos() + settings.waitNanos() / 4));
     tick();

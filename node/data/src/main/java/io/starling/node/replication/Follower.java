@@ -404,7 +404,12 @@ final class Follower implements Role {
     // To a node that has just started, those who serve have yet to find the way.
     silentFor = Math.min(silentFor, now - context.startedAtNanos() - timeoutNanos());
     boolean goesLast = !isFit() || context.isAiling(context.self());
-    long delay = takeOverDelayNanos + (goesLast ? timeoutNanos() : 0);
+    // A far member takes its turn after all near ones.
+    long farNanos =
+        context.answersLate(context.self())
+            ? configuration.members().size() * context.settings().rankStep().toNanos()
+            : 0;
+    long delay = takeOverDelayNanos + (goesLast ? timeoutNanos() : farNanos);
     return silentFor > delay
         && silentFor > delay + context.stalls().graceNanos(configuration.primary(), now);
   }

@@ -130,7 +130,7 @@ final class GrantedReadLeases {
         && !follower.isLearner()
         && follower.isInSync()
         && follower.shortage() == null
-        && !context.isAiling(follower.node())
+        && !context.answersLate(follower.node())
         && !context.holderRecord(follower.node()).isBanned(context.nanos());
   }
 

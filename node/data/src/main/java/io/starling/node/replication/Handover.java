@@ -46,6 +46,7 @@ final class Handover {
   private final FollowerReadValidator confirmations;
   private final SealDelay sealDelay;
   private final Configuration configuration;
+  private final HandoverParties parties;
   private final ReplicaReadinessCheck readinessCheck;
   private final HandoverLatencyProbe latencyProbe;
   private @Nullable Placement<NodeId> target;
@@ -80,6 +81,7 @@ final class Handover {
     this.sync = sync;
     this.confirmations = confirmations;
     this.configuration = replica.configuration();
+    this.parties = new HandoverParties(context, configuration, followers);
     this.readinessCheck = new ReplicaReadinessCheck(context, configuration);
     this.latencyProbe = new HandoverLatencyProbe(context, configuration);
     this.demand = new RampDemand(replica.demand().count(), context.nanos());
@@ -207,7 +209,7 @@ final class Handover {
 
   /** If all have just answered the rehearsal, and nothing is under way, that was the roll call. */
   private void seal(Placement<NodeId> wanted) {
-    boolean justHeard = latencyProbe.hasJustHeard(concerned(wanted));
+    boolean justHeard = latencyProbe.hasJustHeard(parties.concerned(wanted));
     sealed = true;
     latencyProbe.forget();
     sealedAtNanos = context.nanos();
@@ -317,7 +319,7 @@ final class Handover {
     long since = context.nanos() - context.settings().sealMax().toNanos();
     PendingWrite oldest = pending.oldestUncommitted();
     return (oldest == null || oldest.createdAtNanos() - since > 0)
-        && concerned(wanted).stream()
+        && parties.concerned(wanted).stream()
             .map(followers::find)
             .allMatch(
                 each ->
@@ -348,7 +350,7 @@ final class Handover {
         latencyProbe.isOver(
             wanted.members().stream()
                 .filter(node -> context.peers().isReachable(node, context.nanos()))
-                .filter(node -> !context.isAiling(node))
+                .filter(node -> !context.isAiling(node) && !parties.lags(node))
                 .toList(),
             idle);
     boolean good = prompt && unleased && canDrain(wanted);
@@ -374,7 +376,7 @@ final class Handover {
     if (renewing) {
       return true;
     }
-    return !awaitsNewcomer(wanted) && concerned(wanted).stream().allMatch(this::isInSync);
+    return !awaitsNewcomer(wanted) && parties.concerned(wanted).stream().allMatch(this::isInSync);
   }
 
   boolean awaitsNewcomer() {
@@ -391,35 +393,12 @@ final class Handover {
     return false;
   }
 
-  /**
-   * Those who must hold everything: who will lead, and where members change all of them. But for
-   * those who are not there, if the others are a majority, and more than there are now: two of five
-   * may be dead, and one node be there to take a place.
-   */
-  private List<NodeId> concerned(Placement<NodeId> wanted) {
-    if (keepsMembers(wanted)) {
-      return List.of(wanted.primary());
-    }
-    List<NodeId> members = wanted.members();
-    List<NodeId> there =
-        members.stream().filter(node -> !configuration.hasMember(node) || isThere(node)).toList();
-    boolean suffices =
-        there.contains(wanted.primary())
-            && there.size() > members.size() / 2
-            && there.size() > configuration.members().stream().filter(this::isThere).count();
-    return suffices ? there : members;
-  }
-
-  private boolean isThere(NodeId node) {
-    return node.equals(context.self()) || context.peers().isReachable(node, context.nanos());
-  }
-
   /** Who goes may have the last good copy of what is damaged here. */
   private boolean allStay() {
     Placement<NodeId> wanted = target;
     return wanted != null
         && configuration.members().stream()
-            .filter(this::isThere)
+            .filter(parties::isThere)
             .allMatch(wanted.members()::contains);
   }
 
@@ -434,7 +413,7 @@ final class Handover {
   }
 
   private void proposeOrUndo(Placement<NodeId> wanted) {
-    boolean present = keepsMembers(wanted) || readinessCheck.isComplete(concerned(wanted));
+    boolean present = keepsMembers(wanted) || readinessCheck.isComplete(parties.concerned(wanted));
     if (present && holdEverything(wanted)) {
       propose(wanted);
     } else if (context.nanos() - sealedAtNanos > context.settings().sealMax().toNanos()) {
@@ -449,7 +428,7 @@ final class Handover {
   }
 
   private boolean holdEverything(Placement<NodeId> wanted) {
-    return isReady(wanted) && isDrained(concerned(wanted)) && isStaged(wanted);
+    return isReady(wanted) && isDrained(parties.concerned(wanted)) && isStaged(wanted);
   }
 
   private void propose(Placement<NodeId> wanted) {

@@ -69,11 +69,15 @@ final class HandoverLatencyProbe {
 
   /** Whether all of these have answered a call that was made a moment ago, and no earlier. */
   boolean hasJustHeard(List<NodeId> nodes) {
-    return called && !isLate(SOON_PART) && readinessCheck.isComplete(nodes);
+    return called && !isLate(SOON_PART, List.of()) && readinessCheck.isComplete(nodes);
   }
 
-  private boolean isLate(int leasePart) {
-    return context.nanos() - calledAtNanos > context.settings().lease().grantedNanos() / leasePart;
+  private boolean isLate(int leasePart, List<NodeId> nodes) {
+    long lease = context.settings().lease().grantedNanos();
+    // No wait makes a far member answer sooner.
+    long distance = nodes.stream().mapToLong(context::distanceNanos).max().orElse(0);
+    long allowed = Math.min(lease / leasePart + distance, lease / LEASABLE_PART);
+    return context.nanos() - calledAtNanos > allowed;
   }
 
   /** A node says that it holds its copy. */
@@ -101,7 +105,7 @@ final class HandoverLatencyProbe {
     }
     long waited = now - triedSinceNanos;
     int soonPart = idle ? UNUSED_SOON_PART : SOON_PART;
-    boolean late = isLate(waited > TIMEOUT * lease ? LEASABLE_PART : soonPart);
+    boolean late = isLate(waited > TIMEOUT * lease ? LEASABLE_PART : soonPart, concerned);
     int timeout = members.containsAll(concerned) ? TIMEOUT : NEW_MEMBERS_TIMEOUT;
     if ((!late && readinessCheck.isComplete(concerned)) || waited > timeout * lease) {
       return true;

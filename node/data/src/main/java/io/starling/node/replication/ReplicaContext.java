@@ -14,6 +14,7 @@ import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.node.replication.throttle.AcknowledgementTimes;
 import io.starling.node.replication.throttle.HandoverTurns;
 import io.starling.node.replication.throttle.LoadTurns;
 import io.starling.node.replication.throttle.MoveBudget;
@@ -29,6 +30,7 @@ import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +77,7 @@ public final class ReplicaContext {
   private boolean repairing;
   private boolean inquiring;
   private Duration diskAge = Duration.ZERO;
+  private final AcknowledgementTimes acknowledgements = new AcknowledgementTimes();
   private AilingNodes ailing = AilingNodes.NONE;
   private int targetLevel = FeatureLevel.STRINGS;
   private List<Runnable> atEndOfTurn = new ArrayList<>();
@@ -262,6 +265,20 @@ public final class ReplicaContext {
   /** Whether a node, this or another, is much slower than the rest or partly cut off. */
   public boolean isAiling(NodeId node) {
     return ailing.nodes().contains(node);
+  }
+
+  /** Whether a node ails or is far, so that no write should wait for it. */
+  public boolean answersLate(NodeId node) {
+    return isAiling(node) || ailing.far().contains(node);
+  }
+
+  public AcknowledgementTimes acknowledgements() {
+    return acknowledgements;
+  }
+
+  /** The round trip to a node when nothing queues; 0 if it is not known. */
+  long distanceNanos(NodeId node) {
+    return TimeUnit.MILLISECONDS.toNanos(ailing.distances().getOrDefault(node, 0));
   }
 
   /** Whether this node should let its leases lapse, because these members can do without it. */

@@ -7,6 +7,7 @@ import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.entry.Version;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers a primary's writes: sends them, resends lost ones, throttles writers to the pace of the
@@ -20,6 +21,8 @@ final class WriteDelivery {
   private static final long NANOS_PER_BYTE = 100;
 
   private static final int CONGESTION_LEASES = 10;
+  private static final int SAMPLED_WRITES = 16;
+  private static final long SAMPLED_BYTES = 4 << 10;
 
   private final ReplicaState replica;
   private final ReplicaContext context;
@@ -193,11 +196,25 @@ final class WriteDelivery {
     return followers.all().stream().filter(FollowerProgress::isTracked).allMatch(this::isWorking);
   }
 
-  /** Only a replica that is alive, well and has room catches up when it is given time. */
+  /** Only a replica that is alive, well, near and has room catches up when it is given time. */
   private boolean isWorking(FollowerProgress follower) {
     return follower.shortage() == null
-        && !context.isAiling(follower.node())
+        && !context.answersLate(follower.node())
         && !context.peers().isSilent(follower.node(), context.nanos());
+  }
+
+  /**
+   * Times a member's acknowledgement of every large write, and of one small write in 16. A sync, or
+   * the catch-up after a restart, says nothing about its link.
+   */
+  void sample(FollowerProgress follower, @Nullable PendingWrite write) {
+    if (write != null
+        && (write.sequence() % SAMPLED_WRITES == 0 || write.bytes() >= SAMPLED_BYTES)
+        && !follower.isLearner()
+        && !write.requiresSync()
+        && (follower.isInSync() || context.answersLate(follower.node()))) {
+      context.acknowledgements().add(follower.node(), context.nanos() - write.createdAtNanos());
+    }
   }
 
   /** Nobody waits for a former member: it may have left because it was overloaded. */

@@ -474,6 +474,7 @@ final class WriteStream implements RemovalWriter {
       follower.took(sequence, taken != null && EncodedEntries.setsValue(taken.write()));
     }
     follower.acknowledged(sequence, context.nanos());
+    delivery.sample(follower, taken);
     held(taken, follower.slot(), appended.counts() && !follower.isLearner());
   }
 

@@ -71,7 +71,7 @@ public final class BackupReads {
       return null;
     }
     for (NodeId member : known.members()) {
-      if (neighbours.contains(member) && !context.isAiling(member)) {
+      if (neighbours.contains(member) && !context.answersLate(member)) {
         return member;
       }
     }

@@ -26,6 +26,7 @@ import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.replication.protocol.ShortcutOutcome;
 import io.starling.node.replication.protocol.ShortcutOutcome.Deferral;
 import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.throttle.AcknowledgementTimes;
 import io.starling.node.replication.throttle.HeartbeatDelays;
 import io.starling.node.replication.throttle.MoveBucket;
 import io.starling.node.replication.throttle.WaitingClients;
@@ -264,13 +265,18 @@ public final class Shard {
     context.setDiskAge(age);
   }
 
+  /** Thread-safe. */
+  public AcknowledgementTimes acknowledgements() {
+    return context.acknowledgements();
+  }
+
   public void setAiling(AilingNodes nodes) {
     context.setAiling(nodes);
   }
 
   /** Whether a node can be expected to answer soon. */
   public boolean isPrompt(NodeId node, Now now) {
-    return !isSilent(node, now) && !context.isAiling(node);
+    return !isSilent(node, now) && !context.answersLate(node);
   }
 
   /** A scan has skipped a damaged entry. */

@@ -14,11 +14,14 @@ import io.starling.node.ping.PeerExperience;
 import io.starling.node.ping.Vitals;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.throttle.AcknowledgementTimes;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The controller's input on a real node. */
 record LiveInput(
@@ -95,6 +98,13 @@ record LiveInput(
   @Override
   public boolean hasWaitingClients(NodeId at) {
     return node.loops().haveClientsWaitingAt(at, node.clock().monotonicNanos());
+  }
+
+  @Override
+  public SortedMap<NodeId, AcknowledgementTimes.Sum> takeAcknowledgementTimes() {
+    SortedMap<NodeId, AcknowledgementTimes.Sum> sums = new TreeMap<>();
+    node.loops().drainAcknowledgementTimes(sums);
+    return sums;
   }
 
   @Override

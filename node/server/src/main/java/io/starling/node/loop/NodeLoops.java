@@ -13,6 +13,7 @@ import io.starling.node.lease.LeaseMessage;
 import io.starling.node.lease.ReadLeaseMessage;
 import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.throttle.AcknowledgementTimes;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ReadShare;
@@ -28,6 +29,7 @@ import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.JournalBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -204,6 +206,11 @@ public final class NodeLoops {
   /** Whether any loop knows that requests queue at a node. Thread-safe. */
   public boolean haveClientsWaitingAt(NodeId node, long nowNanos) {
     return loops.stream().anyMatch(loop -> loop.shard().waitingClients().areAt(node, nowNanos));
+  }
+
+  /** Adds every loop's samples since the last call to some sums. */
+  public void drainAcknowledgementTimes(SortedMap<NodeId, AcknowledgementTimes.Sum> sums) {
+    loops.forEach(loop -> loop.shard().acknowledgements().drainInto(sums));
   }
 
   private @Nullable NodeLoop current() {

@@ -150,6 +150,10 @@ final class ControlPlane {
         "cause",
         this::ailments);
     metrics.gauge(
+        "majority.round.trip.seconds",
+        "Round trip in which this node reaches a majority of a typical segment.",
+        () -> controller.health().majorityMillis() / 1e3);
+    metrics.gauge(
         "failure.risk",
         "Estimated probability that this node fails within a day.",
         () -> (double) controller.health().risk());

@@ -280,6 +280,20 @@ public final class ClusterPicture implements StatusSource, Readiness {
     return totals().underReplicated();
   }
 
+  /** The live backups of this node's open segments that lack writes. */
+  long backupsOutOfSync() {
+    NavigableSet<NodeId> present = present();
+    return segments().stream()
+        .filter(SegmentSnapshot::open)
+        .mapToLong(
+            segment ->
+                segment.configuration().othersThan(segment.configuration().primary()).stream()
+                    .filter(
+                        node -> present.contains(node) && !segment.equalMembers().contains(node))
+                    .count())
+        .sum();
+  }
+
   /** Segments that this node is the primary of. */
   int primaries() {
     return configurations.primariesOf(self);

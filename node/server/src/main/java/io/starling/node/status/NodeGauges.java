@@ -24,6 +24,10 @@ public final class NodeGauges {
         "Segments of the cluster with two copies in one zone and none in another.",
         () -> picture.totals().crowded());
     metrics.gauge(
+        "backups.out.of.sync",
+        "Live backups of this node's primaries that have fallen behind.",
+        picture::backupsOutOfSync);
+    metrics.gauge(
         "segments.unverified",
         "Local copies that do not yet count in a majority.",
         () -> picture.totals().unverified());

@@ -20,6 +20,7 @@ final class EvenOut {
 
   private static final int PASSES = 3;
 
+  private @Nullable Integer holders;
   private int passesLeft;
   private long movedAtNanos;
   private @Nullable SortedMap<Integer, Configuration> atRest;
@@ -27,6 +28,26 @@ final class EvenOut {
   /** Copies move by count. */
   void filling(long nowNanos) {
     passesLeft = PASSES;
+    movedAtNanos = nowNanos;
+    atRest = null;
+  }
+
+  /**
+   * A repair, a drain and a return can leave the copies uneven too.
+   *
+   * @param count the nodes that hold copies; 0 while one of them is absent
+   */
+  void observe(int count, long nowNanos) {
+    if (count == 0) {
+      end();
+    } else if (holders != null && holders != count) {
+      filling(nowNanos);
+    }
+    holders = count;
+  }
+
+  /** Load decides where copies go, for as long as it lasts. */
+  void postpone(long nowNanos) {
     movedAtNanos = nowNanos;
     atRest = null;
   }
@@ -54,7 +75,7 @@ final class EvenOut {
     return basis;
   }
 
-  /** The copies are even, or load decides where they go. */
+  /** The copies are even, or cannot be counted. */
   void end() {
     passesLeft = 0;
     atRest = null;

@@ -53,6 +53,11 @@ record LastResort(BalancerState state, MoveConstraints allowed)
   }
 
   @Override
+  public double addedWriteMillis(Move<NodeId> move) {
+    return allowed.addedWriteMillis(move);
+  }
+
+  @Override
   public @Nullable Verdict against(Move<NodeId> move) {
     ProjectedCluster cluster = allowed.cluster();
     if (move instanceof MoveCopy) {

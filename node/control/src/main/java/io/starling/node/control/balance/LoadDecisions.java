@@ -123,7 +123,7 @@ final class LoadDecisions {
   /** The moves that even out the load. */
   Choice shed(MoveConstraints allowed) {
     View<NodeId> view = allowed.cluster().view();
-    Decision<NodeId> even = state.rule.shed().within(allowed).decide(view);
+    Decision<NodeId> even = state.rule.shed().within(allowed.forBalance()).decide(view);
     if (even.moves().isEmpty()) {
       return new Choice(Priority.SHED, even, Reason.NONE, Resource.PRESENCE);
     }
@@ -270,7 +270,7 @@ final class LoadDecisions {
         choice.decision().standstill() == Standstill.BACKED_OFF
             ? Verdict.BACKED_OFF
             : Verdict.DEFERRED;
-    return state.rule.shed().within(allowed).explain(cluster.view(), segment).stream()
+    return state.rule.shed().within(allowed.forBalance()).explain(cluster.view(), segment).stream()
         .map(
             each ->
                 (each.verdict() == Verdict.TAKEN || each.verdict() == Verdict.TAKEN_IN_BATCH)

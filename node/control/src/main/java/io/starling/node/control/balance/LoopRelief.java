@@ -167,6 +167,11 @@ final class LoopRelief implements Outlooks<NodeId>, MoveFilter<NodeId> {
   }
 
   @Override
+  public double addedWriteMillis(Move<NodeId> move) {
+    return allowed.addedWriteMillis(move);
+  }
+
+  @Override
   public @Nullable Verdict against(Move<NodeId> move) {
     NodeId target = move.to();
     boolean roleOnly = move instanceof Move.PassRole;

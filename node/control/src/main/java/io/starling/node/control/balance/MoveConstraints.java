@@ -12,9 +12,15 @@ import org.jspecify.annotations.Nullable;
  * Keeps moves for load from delaying or undoing what has a higher {@link Priority}.
  *
  * @param copiesWait see {@link SurgeRelief#isBeginning}
+ * @param relieves whether the moves are to end an overload, and not only to even out load
  */
 record MoveConstraints(
-    ProjectedCluster cluster, SegmentMemory memory, CapacityDecisions capacity, boolean copiesWait)
+    ProjectedCluster cluster,
+    SegmentMemory memory,
+    CapacityDecisions capacity,
+    NearPrimaries near,
+    boolean copiesWait,
+    boolean relieves)
     implements MoveFilter<NodeId> {
   private static final double BUSY = 0.8;
   private static final double CLEARLY_LESS = 0.2;
@@ -30,6 +36,16 @@ record MoveConstraints(
     return (copiesWait && move instanceof MoveCopy) || cluster.gathers(move)
         ? Verdict.DEFERRED
         : againstEffects(move);
+  }
+
+  @Override
+  public double addedWriteMillis(Move<NodeId> move) {
+    return near.addedWriteMillis(move, cluster);
+  }
+
+  /** The constraints of moves that only even out load. */
+  MoveConstraints forBalance() {
+    return new MoveConstraints(cluster, memory, capacity, near, copiesWait, /* relieves= */ false);
   }
 
   /**
@@ -54,6 +70,9 @@ record MoveConstraints(
     }
     if (move instanceof MoveCopy && memory.isIgnored(move.segment())) {
       return Verdict.REQUEST_IGNORED;
+    }
+    if (near.forbids(move, cluster, relieves)) {
+      return Verdict.TARGET_FAR;
     }
     if (cluster.loops().fillsLoop(move)) {
       return Verdict.TARGET_LOOP_FULL;

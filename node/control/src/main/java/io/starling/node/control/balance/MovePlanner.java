@@ -112,7 +112,8 @@ final class MovePlanner {
   }
 
   MoveConstraints constraints(ProjectedCluster cluster) {
-    return new MoveConstraints(cluster, state.memory, capacity, surge.isBeginning());
+    return new MoveConstraints(
+        cluster, state.memory, capacity, spreading.near, surge.isBeginning(), /* relieves= */ true);
   }
 
   private void start(MovePlan plan, long nowNanos, long nowMillis) {

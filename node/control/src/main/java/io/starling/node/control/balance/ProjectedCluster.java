@@ -135,10 +135,18 @@ final class ProjectedCluster implements Outlooks<NodeId> {
 
   /** The measured load of a segment of the view. */
   SegmentLoad segmentLoad(int segment) {
+    return Objects.requireNonNull(segmentLoads().get(segment));
+  }
+
+  boolean isMeasured(int segment) {
+    return segmentLoads().containsKey(segment);
+  }
+
+  private Map<Integer, SegmentLoad> segmentLoads() {
     if (segmentLoads.isEmpty()) {
       input().own().segments().forEach(load -> segmentLoads.put(load.segment(), load));
     }
-    return Objects.requireNonNull(segmentLoads.get(segment));
+    return segmentLoads;
   }
 
   @Override

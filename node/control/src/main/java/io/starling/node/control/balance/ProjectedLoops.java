@@ -91,6 +91,13 @@ record ProjectedLoops(BalancerState state, ProjectedCluster cluster) {
             || after >= utilisation(state.self, move.segment()));
   }
 
+  /** Of the loop that would lead a segment on a node; 0 if the node's own figure covers it. */
+  double utilisationWithRole(NodeId node, int segment) {
+    return state.policy.balanceOn().counts(Resource.CPU) && hasSeparateLoops(cluster.report(node))
+        ? utilisation(node, segment) + loadOf(segment, /* roleOnly= */ true).cpu() / capacity(node)
+        : 0;
+  }
+
   private double utilisation(NodeId node, int segment) {
     return cores(node, loopOf(node, segment)) / capacity(node);
   }

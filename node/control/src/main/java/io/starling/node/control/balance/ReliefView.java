@@ -103,6 +103,11 @@ final class ReliefView implements MoveFilter<NodeId> {
   }
 
   @Override
+  public double addedWriteMillis(Move<NodeId> move) {
+    return allowed.addedWriteMillis(move);
+  }
+
+  @Override
   public @Nullable Verdict against(Move<NodeId> move) {
     if (!passesRoles && move instanceof Move.PassRole) {
       return Verdict.DEFERRED;

@@ -7,6 +7,7 @@ import io.starling.gossip.status.MovePhase;
 import io.starling.gossip.status.MoveStatus;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
+import io.starling.node.control.health.FarNodes;
 import io.starling.node.load.LoadView;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /** The latest report of every node at the time of one decision, in the order of the peers. */
 final class ReportedCluster {
@@ -24,6 +26,7 @@ final class ReportedCluster {
 
   final BalancerInput input;
   final Topology topology;
+  final SortedSet<NodeId> far;
   final long nowNanos;
   final long nowMillis;
 
@@ -42,6 +45,7 @@ final class ReportedCluster {
     this.input = input;
     this.topology = topology;
     this.reports = reports;
+    this.far = FarNodes.among(input.statuses());
     this.loads = new LoadView(reports, input.memoryCounts());
     this.nowNanos = nowNanos;
     this.nowMillis = nowMillis;
@@ -78,6 +82,11 @@ final class ReportedCluster {
     return report(last);
   }
 
+  /** Whether a peer's report is too old to rely on. */
+  boolean isSilent(NodeId peer, BalancerState state) {
+    return state.ages.isOlder(peer, nowNanos, SILENCE_NANOS);
+  }
+
   NodeReport report(int index) {
     return reports.get(index);
   }
@@ -112,7 +121,7 @@ final class ReportedCluster {
               report.reserve().freeBytes(),
               peer.stays(),
               report.load().loopLagMillis() > LAG_MILLIS_MAX
-                  || (i != self && state.ages.isOlder(peer.id(), nowNanos, SILENCE_NANOS)),
+                  || (i != self && isSilent(peer.id(), state)),
               receiving[i] ? 1 : 0,
               i == self ? movesOut : Math.min(1, report.moves().underWay()),
               report.load().p99Millis(),

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -74,6 +75,11 @@ final class SegmentCounts {
 
   int roles(NodeId node) {
     return roles.getOrDefault(node, 0);
+  }
+
+  /** The nodes that hold any copy. */
+  Set<NodeId> holders() {
+    return copies.keySet();
   }
 
   int totalCopies() {

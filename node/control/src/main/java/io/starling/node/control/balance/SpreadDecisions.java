@@ -19,8 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class SpreadDecisions {
   private final BalancerState state;
   private final Spreading spreading;
+  final NearPrimaries near;
   private List<Candidate> zone = List.of();
   private List<Candidate> fill = List.of();
+
+  /** The roles among the candidates that leave this node because it is far. */
+  private SortedMap<Integer, NodeId> nearer = new TreeMap<>();
+
   private @Nullable Long filledAtNanos;
   private @Nullable Long selfFilledAtNanos;
 
@@ -30,6 +35,7 @@ final class SpreadDecisions {
   SpreadDecisions(BalancerState state, SpreadSettings settings) {
     this.state = state;
     this.spreading = new Spreading(settings);
+    this.near = new NearPrimaries(state);
   }
 
   /**
@@ -53,6 +59,9 @@ final class SpreadDecisions {
       selfFilledAtNanos = spreading.isFilling(state.self) ? filledAtNanos : selfFilledAtNanos;
     }
     fill = fills(steps, cluster);
+    nearer = near.next(cluster);
+    nearer.keySet().removeAll(steps.keySet());
+    nearer.forEach((segment, node) -> fill.add(toNearMember(segment, node, cluster)));
     if (!state.pending.concern(separating)) {
       separating = -1;
     }
@@ -95,6 +104,24 @@ final class SpreadDecisions {
     return candidates;
   }
 
+  private Candidate toNearMember(int segment, NodeId node, ProjectedCluster cluster) {
+    Configuration known = cluster.configuration(segment);
+    Reason reason =
+        new Reason(
+            Kind.BALANCE,
+            "Node %s reaches a majority in %s ms, and node %s in %s ms."
+                .formatted(
+                    state.self,
+                    cluster.reported.report(state.self).health().majorityMillis(),
+                    node,
+                    Math.max(1, cluster.reported.report(node).health().majorityMillis())));
+    return new Candidate(
+        Priority.FILL,
+        decision(known, new Placement<>(node, known.members()), cluster),
+        reason,
+        null);
+  }
+
   private PendingDecision decision(
       Configuration from, Placement<NodeId> to, ProjectedCluster cluster) {
     return PendingDecision.of(
@@ -135,7 +162,9 @@ final class SpreadDecisions {
         (node, all) ->
             state.log.decided(
                 -1,
-                "moves " + all.size() + " segments to underfilled node " + node,
+                nearer.containsKey(all.getFirst().segment())
+                    ? "passes " + all.size() + " primary roles to nearer node " + node
+                    : "moves " + all.size() + " segments to underfilled node " + node,
                 all.getFirst().reason(),
                 nowMillis));
   }

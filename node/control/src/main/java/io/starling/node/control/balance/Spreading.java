@@ -13,6 +13,7 @@ import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.balance.UnderfilledNodes.Share;
 import io.starling.node.control.capacity.GossipedGrowth;
 import io.starling.node.control.migration.Clients;
+import io.starling.node.control.placement.MoveGuard;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.Collections;
@@ -26,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 final class Spreading {
   /** Below it a machine counts as nothing at all. */
   private static final double SIZE_MIN = 1e-3;
-
-  private static final double MEMORY_MAX = 0.9;
 
   /** Soon after that a disk is a sign that its node will fail, and all would leave again. */
   private static final double DISK_MAX = 0.95;
@@ -59,6 +59,7 @@ final class Spreading {
   private List<Configuration> crowded = List.of();
 
   private SortedSet<NodeId> toFill = Collections.emptySortedSet();
+  private SortedSet<NodeId> far = Collections.emptySortedSet();
   private boolean waits;
 
   Spreading(SpreadSettings settings) {
@@ -87,7 +88,7 @@ final class Spreading {
     }
 
     boolean hasRoom() {
-      return share(load.memory(), capacity.memory()) < MEMORY_MAX
+      return MoveGuard.roomAt(load.memory(), capacity.memory()) > 0
           && (isLimited() || share(load.disk(), capacity.disk()) < DISK_MAX);
     }
 
@@ -112,6 +113,8 @@ final class Spreading {
       }
       counted = around.configurations();
       topology = current;
+      evenOut.observe(
+          topology.nodes().containsAll(counts.holders()) ? counts.holders().size() : 0, nowNanos);
 
       crowded = counts.led(around.self()).stream().filter(topology::sharesZone).toList();
     }
@@ -136,10 +139,14 @@ final class Spreading {
       ReportedCluster loads,
       IntFunction<List<NodeId>> refusedBy,
       long nowNanos) {
+    far.stream().filter(node -> !loads.far.contains(node)).forEach(underfilled::wasFar);
+    far = loads.far;
     toFill = nodesToFill(around, loads, nowNanos);
     waits = toFill.isEmpty() ? underfilled.isFilling() : grows(around);
     if (toFill.isEmpty() || waits) {
-      return waits || !evenOut.isPending() ? new TreeMap<>() : evenOut(around, loads, nowNanos);
+      return waits || !evenOut.isPending()
+          ? new TreeMap<>()
+          : withoutRefused(evenOut(around, loads, nowNanos), around, refusedBy);
     }
     SortedMap<Integer, Configuration> present = around.configurations();
     SortedMap<Integer, Placement<NodeId>> steps = plan(around, loads);
@@ -163,6 +170,14 @@ final class Spreading {
       }
     }
     // A node whose remaining steps were refused is not filled yet: they may be retried.
+    return withoutRefused(steps, around, refusedBy);
+  }
+
+  private static SortedMap<Integer, Placement<NodeId>> withoutRefused(
+      SortedMap<Integer, Placement<NodeId>> steps,
+      BalancerInput around,
+      IntFunction<List<NodeId>> refusedBy) {
+    SortedMap<Integer, Configuration> present = around.configurations();
     steps
         .entrySet()
         .removeIf(
@@ -172,13 +187,16 @@ final class Spreading {
     return steps;
   }
 
-  /** The moves that end a fill, if the cluster has no load and its copies are uneven. */
+  /** The moves that end a fill, if no node has much load and its copies are uneven. */
   private SortedMap<Integer, Placement<NodeId>> evenOut(
       BalancerInput around, ReportedCluster loads, long nowNanos) {
     List<NodeReport> reports = around.statuses().stream().map(NodeStatus::report).toList();
-    if (reports.stream().mapToDouble(NodeReport::operationsPerSecond).sum()
-        >= Clients.COMMANDS_MIN) {
-      evenOut.end();
+    boolean hasClients =
+        reports.stream().mapToDouble(NodeReport::operationsPerSecond).sum() >= Clients.COMMANDS_MIN;
+    if (hasClients
+        && IntStream.range(0, around.peers().size())
+            .anyMatch(peer -> loads.strength(peer).utilisation() > UnderfilledNodes.IDLE)) {
+      evenOut.postpone(nowNanos);
       return new TreeMap<>();
     }
     if (reports.stream().anyMatch(report -> report.moves().underWay() > 0)) {
@@ -195,10 +213,13 @@ final class Spreading {
     TreeMap<NodeId, Integer> rolesMax = new TreeMap<>();
     around.peers().stream()
         .filter(peer -> peer.stays() && !loads.report(peer.id()).load().outlook().hasShed())
-        .forEach(peer -> rolesMax.put(peer.id(), Integer.MAX_VALUE));
+        .forEach(peer -> rolesMax.put(peer.id(), warmUp.rolesMax(peer.id())));
     FillPlans.Input input =
         new FillPlans.Input(
-            replicas, sites(around, loads, fillingFirst(around)), backupsOnly(around), rolesMax);
+            replicas,
+            sites(around, loads, fillingFirst(around)),
+            backupsOnly(around, loads),
+            rolesMax);
     if (plans.isEven(basis, input)) {
       evenOut.end();
       return new TreeMap<>();
@@ -211,8 +232,11 @@ final class Spreading {
     return steps;
   }
 
-  private static List<NodeId> backupsOnly(BalancerInput around) {
-    return around.peers().stream().filter(around::isBackupOnly).map(Peer::id).toList();
+  private static List<NodeId> backupsOnly(BalancerInput around, ReportedCluster loads) {
+    return around.peers().stream()
+        .filter(peer -> around.isBackupOnly(peer) || loads.far.contains(peer.id()))
+        .map(Peer::id)
+        .toList();
   }
 
   /**
@@ -223,7 +247,7 @@ final class Spreading {
   private SortedMap<Integer, Placement<NodeId>> plan(BalancerInput around, ReportedCluster loads) {
     SortedMap<Integer, Configuration> present = around.configurations();
     SortedMap<NodeId, Site> sites = sites(around, loads, fillingFirst(around));
-    List<NodeId> backupsOnly = backupsOnly(around);
+    List<NodeId> backupsOnly = backupsOnly(around, loads);
     TreeMap<NodeId, Integer> finalRoles = new TreeMap<>();
     TreeMap<NodeId, Integer> rolesNow = new TreeMap<>();
     TreeMap<NodeId, Integer> rolesLeft = new TreeMap<>();
@@ -379,7 +403,12 @@ final class Spreading {
       candidates =
           peers.get(i).stays()
               && !report.load().outlook().hasShed()
-              && share(peers.get(i).id(), Strength.size(report) / size, 0, /* hasShed= */ false)
+              && share(
+                      peers.get(i).id(),
+                      loads,
+                      Strength.size(report) / size,
+                      0,
+                      /* hasShed= */ false)
                   .isSmall();
     }
     if (!candidates) {
@@ -394,18 +423,20 @@ final class Spreading {
         boolean cold = underfilled.isFilling(peer.id()) && warmUp.isWarming(peer.id());
         double utilisation = cold ? 0 : strength.utilisation();
         shares.put(
-            peer.id(), share(peer.id(), strength.size() / size, utilisation, strength.hasShed()));
+            peer.id(),
+            share(peer.id(), loads, strength.size() / size, utilisation, strength.hasShed()));
       }
     }
     return underfilled.observe(shares, nowNanos);
   }
 
-  private Share share(NodeId node, double fair, double utilisation, boolean hasShed) {
+  private Share share(
+      NodeId node, ReportedCluster loads, double fair, double utilisation, boolean hasShed) {
     int segments = counted.size();
 
     return new Share(
         counts.copies(node) / Math.max(1, Math.min(segments, fair * counts.totalCopies())),
-        counts.roles(node) / Math.max(1, fair * segments),
+        loads.far.contains(node) ? 1 : counts.roles(node) / Math.max(1, fair * segments),
         utilisation,
         hasShed);
   }

@@ -25,7 +25,7 @@ final class UnderfilledNodes {
   private static final double UNDERFILLED = 0.25;
 
   /** Of its capacity; who uses no more than that has little to do whatever the others do. */
-  private static final double IDLE = 0.2;
+  static final double IDLE = 0.2;
 
   private static final double BUSIER_THAN_OTHERS = 1.1;
 
@@ -109,6 +109,11 @@ final class UnderfilledNodes {
   /** A node that gives up its share for its health gets it back as soon as it has recovered. */
   void ails(NodeId node) {
     filling.remove(node);
+    restsUntilNanos.remove(node);
+  }
+
+  /** A fill gives a far node no roles, so it must not rest once it is near. */
+  void wasFar(NodeId node) {
     restsUntilNanos.remove(node);
   }
 

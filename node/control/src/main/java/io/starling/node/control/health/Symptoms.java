@@ -37,6 +37,7 @@ public record Symptoms(
   private static final double BUSY_CORES = 0.1;
   private static final double BUSY_BYTES = 5e6;
   private static final double BUSIER = 1.5;
+  private static final double HAS_TIME = 0.5;
 
   public Ailment ailment() {
     // A process that stalls also measures long syncs.
@@ -47,6 +48,9 @@ public record Symptoms(
     }
     if (answersSlowly()) {
       return starves ? Ailment.PROCESSOR : Ailment.NETWORK;
+    }
+    if (hasNarrowLink()) {
+      return Ailment.NETWORK;
     }
     // Of the two ends of a cut link, one that lacks fewer peers than the other is not to blame.
     int lacking = Math.min(peers.silent().size(), HealthReport.SILENT_MAX);
@@ -82,6 +86,19 @@ public record Symptoms(
                 ping.othersMillis() != PingMessage.UNKNOWN
                     && ping.yourMillis() >= ROUND_TRIP_MILLIS
                     && ping.yourMillis() >= (long) RATIO * ping.othersMillis());
+  }
+
+  /** Two primaries find it late, although it has time and its disk is quick. */
+  private boolean hasNarrowLink() {
+    return !busy
+        && !diskBusy
+        && !hasMoreTraffic()
+        && peers.lateMillis() < LATE_MILLIS
+        && own.syncMillis() < ROUND_TRIP_MILLIS
+        && statuses.stream().filter(other -> other.report().health().late().contains(self)).count()
+            >= 2
+        && statuses.stream()
+            .anyMatch(it -> it.nodeId().equals(self) && it.report().utilisation().cpu() < HAS_TIME);
   }
 
   private boolean hasMoreTraffic() {

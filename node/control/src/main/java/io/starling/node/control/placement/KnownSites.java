@@ -22,9 +22,6 @@ public final class KnownSites {
   /** Of a disk; who was full takes copies again below that, or one that goes would come back. */
   private static final double ROOM_AGAIN = 0.9;
 
-  /** Of the memory; what is left is for what clients write. */
-  private static final double FULL_MEMORY = 0.9;
-
   /** Of the memory: who was full has room again when so much is free, and not at each deletion. */
   private static final double FREE_AGAIN = 0.05;
 
@@ -66,10 +63,7 @@ public final class KnownSites {
 
   /** Bytes of copies that a node can take and go on taking writes; not above 0 if it is full. */
   public static double memoryLeft(NodeReport report) {
-    double capacity = report.load().capacity().memory();
-    return capacity > 0
-        ? FULL_MEMORY * capacity - report.load().used().memory()
-        : Double.POSITIVE_INFINITY;
+    return MoveGuard.roomAt(report.load().used().memory(), report.load().capacity().memory());
   }
 
   private static double cores(NodeReport report) {

@@ -19,11 +19,14 @@ import java.util.function.Function;
  * asks whether it keeps the segment's zones, and the target whether the copy fits into its memory.
  */
 public final class MoveGuard {
-  /** Of the memory, for a copy that replaces a lost zone in a zone that has one. */
-  private static final double MEMORY_FOR_LOST_ZONE = 0.9;
+  /** Of the memory: the strictest limit, up to which a node takes a copy for any cause. */
+  private static final double MEMORY_FOR_ANY = 0.9;
 
   /** Of the memory, for a copy that no segment lacks. */
   private static final double MEMORY_FOR_BALANCE = 0.95;
+
+  /** With fewer, a segment would not survive the loss of a node. */
+  private static final int FIRST_COPIES = 3;
 
   private final NodeId self;
   private final int replicas;
@@ -75,7 +78,8 @@ public final class MoveGuard {
     return from.equals(to)
         || isForced(from)
         || !ZoneRule.costsZone(
-            zonesOf(from.stream().filter(node -> !mayCostZone(node)).toList()), zonesOf(to));
+            zonesOf(from.stream().filter(node -> to.contains(node) || !mayCostZone(node)).toList()),
+            zonesOf(to));
   }
 
   /**
@@ -85,18 +89,27 @@ public final class MoveGuard {
    */
   public double memoryFor(MoveKind kind, List<NodeId> members, MemoryLimit limit) {
     // A full node is just over its limit, and equal nodes must still become its first backups.
-    boolean grows = members.size() < replicas;
+    boolean grows = members.size() < Math.min(replicas, FIRST_COPIES);
     if (limit.bytes() == 0 || grows || kind == MoveKind.MANUAL || isForced(members)) {
       return Double.POSITIVE_INFINITY;
     }
     boolean required = kind == MoveKind.FILL || kind == MoveKind.DRAIN;
     if (required && replacesLostZone(members)) {
-      return MEMORY_FOR_LOST_ZONE * limit.bytes();
+      return MEMORY_FOR_ANY * limit.bytes();
     }
     if (!limit.refuses()) {
       return Double.POSITIVE_INFINITY;
     }
     return (required ? 1 : MEMORY_FOR_BALANCE) * limit.bytes();
+  }
+
+  /**
+   * The bytes that a node would accept for any cause, by which the rules choose their targets.
+   *
+   * @param limit 0 if it has none
+   */
+  public static double roomAt(double used, double limit) {
+    return limit > 0 ? MEMORY_FOR_ANY * limit - used : Double.POSITIVE_INFINITY;
   }
 
   /** An absent member that this process never saw is taken to be in a zone of its own. */

@@ -72,6 +72,7 @@ public final class PlacementReconciler {
   private volatile NodeLifecycle own = NodeLifecycle.STAYS;
   private volatile NodeLifecycle maintenance = NodeLifecycle.STAYS;
   private boolean rolesFirst;
+  private SortedSet<NodeId> far = Collections.emptySortedSet();
   private SortedMap<Integer, Placement<NodeId>> result = Collections.emptySortedMap();
 
   /** The version of the configurations for which the result may be reused; -1 if for none. */
@@ -145,6 +146,11 @@ public final class PlacementReconciler {
   public void maintenance(NodeLifecycle lifecycle, boolean rolesFirst) {
     this.maintenance = lifecycle;
     this.rolesFirst = rolesFirst;
+  }
+
+  /** Sets the nodes that get a leaving node's roles only if no other member can take them. */
+  public void avoidAsPrimaries(SortedSet<NodeId> nodes) {
+    far = nodes;
   }
 
   public boolean isInMaintenance() {
@@ -386,6 +392,25 @@ public final class PlacementReconciler {
         : able.stream().findFirst().orElse(null);
   }
 
+  /** The live nodes, without the far ones if that leaves any of these members. */
+  private List<NodeId> nearest(List<NodeId> members, List<NodeId> live) {
+    if (far.isEmpty()) {
+      return live;
+    }
+    List<NodeId> near =
+        members.stream().filter(node -> live.contains(node) && !far.contains(node)).toList();
+    return near.isEmpty() ? live : near;
+  }
+
+  /** The primary that the rule has chosen, unless it is far and another member is not. */
+  private NodeId firstPrimary(Placement<NodeId> placement, List<NodeId> live) {
+    NodeId chosen = placement.primary();
+    List<NodeId> able = nearest(placement.members(), live);
+    return far.contains(chosen) && live.contains(chosen) && !able.contains(chosen)
+        ? able.getFirst()
+        : chosen;
+  }
+
   /** Whether it is this segment's turn to leave a node that ails. */
   private boolean isDue(int segment, long nowNanos) {
     return own == NodeLifecycle.YIELDS
@@ -409,7 +434,8 @@ public final class PlacementReconciler {
                   || lifecycles.computeIfAbsent(known.primary(), this::leaveOf).isForHealth())) {
             boolean waits =
                 known.primary().equals(self) && !rolesFirst && !isDue(segment, nowNanos);
-            NodeId successor = waits ? self : successor(known, placement, live);
+            NodeId successor =
+                waits ? self : successor(known, placement, nearest(known.members(), live));
             if (successor != null) {
               kept.put(segment, new Placement<>(successor, known.members()));
               return;
@@ -419,9 +445,14 @@ public final class PlacementReconciler {
               known != null
                   && live.contains(known.primary())
                   && placement.members().contains(known.primary());
-          NodeId primary = known != null && leads ? known.primary() : placement.primary();
+          NodeId primary = known != null && leads ? known.primary() : firstPrimary(placement, live);
           if (drains && known != null && known.primary().equals(self)) {
-            primary = successors.of(segment, placement, live, now.sites);
+            primary =
+                successors.of(
+                    segment,
+                    new Placement<>(primary, placement.members()),
+                    nearest(placement.members(), live),
+                    now.sites);
           }
           kept.put(segment, new Placement<>(primary, placement.members()));
         });

@@ -2,6 +2,7 @@ package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
@@ -64,6 +65,7 @@ final class World {
   final TreeMap<NodeId, String> zones = new TreeMap<>();
 
   final TreeMap<NodeId, Long> roundTripNanos = new TreeMap<>();
+  final TreeMap<NodeId, Integer> majorityMillis = new TreeMap<>();
 
   /** The risk of every segment, which makes its move urgent. */
   double risk;
@@ -258,7 +260,15 @@ final class World {
                 .withLoops(loops(node)),
             new Reserve(1_000_000, 0),
             MovesReport.NONE,
-            HealthReport.SOUND,
+            new HealthReport(
+                0,
+                List.of(),
+                Ailment.NONE,
+                List.of(),
+                0,
+                false,
+                majorityMillis.getOrDefault(node, 0),
+                List.of()),
             List.of()));
   }
 

@@ -11,6 +11,7 @@ import io.starling.node.ping.PingMessage.Ping;
 import io.starling.node.ping.Vitals;
 import io.starling.storage.id.NodeId;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class AilmentWatchTest {
@@ -43,7 +44,7 @@ final class AilmentWatchTest {
   void syncsThatAreSlowBecauseTheProcessStallsAreNotBlamedOnTheDisk() {
     Ping ping = new Ping(0, USUAL, 1, 1);
     PeerExperience peers =
-        new PeerExperience(List.of(ping, ping), List.of(), 80, ClockReport.AGREED);
+        new PeerExperience(List.of(ping, ping), List.of(), 80, ClockReport.AGREED, new TreeMap<>());
     Symptoms stalled =
         new Symptoms(new NodeId(0, 1), new Vitals(0, 0, 200), true, false, peers, List.of());
     assertEquals(Ailment.PROCESSOR, stalled.ailment());
@@ -85,7 +86,7 @@ final class AilmentWatchTest {
 
   private static Symptoms symptoms(Vitals own, boolean busy, boolean diskBusy, Ping ping) {
     PeerExperience peers =
-        new PeerExperience(List.of(ping, ping), List.of(), 0, ClockReport.AGREED);
+        new PeerExperience(List.of(ping, ping), List.of(), 0, ClockReport.AGREED, new TreeMap<>());
     return new Symptoms(new NodeId(0, 1), own, busy, diskBusy, peers, List.of());
   }
 }

@@ -23,7 +23,8 @@ class EvacuationTest {
     List<Float> slower = Severities.NONE.slowerThanPeers().values();
     assertEquals(
         Optional.of(id(2)),
-        evacueeBeside(new HealthReport(0.6f, slower, Ailment.DISK, List.of(), 0, false)));
+        evacueeBeside(
+            new HealthReport(0.6f, slower, Ailment.DISK, List.of(), 0, false, 0, List.of())));
   }
 
   /** Node 1 of six is being evacuated. */

@@ -86,6 +86,19 @@ class MoveGuardTest {
     assertEquals(NO_LIMIT, guard.memoryFor(MoveKind.DRAIN, SPREAD, STORE));
   }
 
+  @Test
+  void aMemberThatOnlyRestartsExcusesNoOtherZone() {
+    present(11, 12, 21, 31);
+    lifecycles.put(id(21), NodeLifecycle.STOPS);
+    assertFalse(guard.keepsZones(SPREAD, ids(11, 12, 21)));
+  }
+
+  @Test
+  void furtherReplicasWaitForRoom() {
+    MoveGuard ofFive = new MoveGuard(id(12), 5, node -> NodeLifecycle.STAYS);
+    assertEquals(100, ofFive.memoryFor(MoveKind.FILL, SPREAD, STORE));
+  }
+
   private void present(int... numbers) {
     PeerAddress address = new PeerAddress("localhost", 7946);
     guard.observe(

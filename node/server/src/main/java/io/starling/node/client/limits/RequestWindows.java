@@ -6,7 +6,8 @@ package io.starling.node.client.limits;
  * the loop's total is reached, each connection is held to an equal share, and at least one request.
  *
  * <p>The total follows the throughput: it is what was lately answered in {@link #TARGET_NANOS}, so
- * queues stay short also on a node that is cold or short of CPU.
+ * queues stay short also on a node that is cold or short of CPU. The requests that are under way to
+ * far members come on top.
  *
  * <p>Belongs to its event loop.
  */
@@ -27,6 +28,7 @@ public final class RequestWindows {
   private double keysPerNano;
   private double bytesPerNano;
   private long measuredSinceNanos;
+  private long transitNanos;
   private long totalKeys;
   private long totalBytes;
   private int busyConnections;
@@ -46,16 +48,18 @@ public final class RequestWindows {
   }
 
   /** Falls slowly, so that one pause does not close the windows. */
-  private static long next(long limit, long answered, long elapsedNanos) {
-    return Math.max(limit - limit / 8, answered * TARGET_NANOS / elapsedNanos);
+  private long next(long limit, long answered, long elapsedNanos) {
+    // A write may also wait for the one before it in its segment.
+    return Math.max(limit - limit / 8, answered * (TARGET_NANOS + 2 * transitNanos) / elapsedNanos);
   }
 
-  /**
-   * Whether a quarter of the loop's total is in use, beyond the requests that are merely under way.
-   *
-   * @param transitNanos that a request spends in the network
-   */
-  boolean areCrowded(long transitNanos) {
+  /** Takes the time that a request spends in the network. */
+  void setTransit(long nanos) {
+    transitNanos = nanos;
+  }
+
+  /** Whether a quarter of the loop's total is in use, beyond the requests that are under way. */
+  boolean areCrowded() {
     return totalKeys - keysPerNano * (double) transitNanos >= keysLimit / 4.0
         || totalBytes - bytesPerNano * (double) transitNanos >= bytesLimit / 4.0;
   }

@@ -95,10 +95,11 @@ public final class TurnBudget {
   /**
    * Whether a connection awaits its turn, or unanswered requests pile up.
    *
-   * @param transitNanos that a request spends in the network
+   * @param transitNanos that a request spends in the network; it also sizes the windows
    */
   public boolean hasQueue(long transitNanos) {
-    return !line.isEmpty() || windows.areCrowded(transitNanos);
+    windows.setTransit(transitNanos);
+    return !line.isEmpty() || windows.areCrowded();
   }
 
   private boolean isSpent() {

@@ -73,7 +73,23 @@ class RequestWindowsTest {
       client.adapt(millis * 1_000_000);
     }
 
-    assertTrue(far.areCrowded(0));
-    assertFalse(far.areCrowded(30_000_000));
+    assertTrue(far.areCrowded());
+    far.setTransit(30_000_000);
+    assertFalse(far.areCrowded());
+  }
+
+  @Test
+  void aLongRoundTripDoesNotKeepTheWindowAtItsFloor() {
+    long roundTrip = 80_000_000;
+    RequestWindows far = new RequestWindows();
+    far.setTransit(roundTrip);
+    RequestWindows.Window client = far.new Window();
+    int taken = 0;
+    for (int round = 1; round <= 10; round++) {
+      taken = fill(client, 10);
+      client.remove(taken, 10L * taken);
+      client.adapt(round * roundTrip);
+    }
+    assertEquals(RequestWindows.CONNECTION_KEYS_MAX, taken);
   }
 }
