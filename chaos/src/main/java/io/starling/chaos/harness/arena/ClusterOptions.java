@@ -73,7 +73,7 @@ public final class ClusterOptions {
       names = "--timeout",
       paramLabel = "MILLIS",
       description =
-          "Client timeout. Default: 500; 2000 in tests that allow no client errors; 10000 in `chaos resize`.")
+          "Client timeout. Default: 500; 2000 in tests that allow no client errors; 10000 in `chaos resize` and `chaos zones`.")
   private @Nullable Integer timeoutMillis;
 
   @Option(

@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
       HotSpotCommand.class,
       RebalanceCommand.class,
       ReplayCommand.class,
-      ResizeCommand.class
+      ResizeCommand.class,
+      ZonesCommand.class
     },
     commandListHeading = "%nScenarios with their own options:%n",
     header = "Inject faults into a local cluster and check its guarantees.",

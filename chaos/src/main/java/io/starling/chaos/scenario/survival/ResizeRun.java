@@ -4,15 +4,10 @@ import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.ClusterOptions;
 import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.entries.Entries;
-import io.starling.chaos.harness.entries.Filling;
-import io.starling.chaos.harness.entries.Registers;
-import io.starling.chaos.harness.process.Address;
-import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.HttpProbe;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.process.StarlingNode;
-import io.starling.chaos.harness.workload.ClientPool;
 import io.starling.chaos.harness.workload.LoadSecond;
 import io.starling.chaos.harness.workload.StoreClient;
 import io.starling.chaos.harness.workload.Workload;
@@ -34,7 +29,6 @@ import java.util.function.Predicate;
 final class ResizeRun {
   private static final Duration STEP_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration CALM = Duration.ofSeconds(5);
-  private static final int LOADERS = 4;
 
   /** Times are seconds since the load began. */
   private record Phase(String name, long from, long to, long failedReads, boolean allowsErrors) {}
@@ -47,7 +41,7 @@ final class ResizeRun {
   private final ClusterOptions options;
   private final ClusterUnderTest cluster;
   private final Operator operator;
-  private final Registers stored;
+  private final StoredKeys stored;
   private final PrintWriter progress;
   private final Map<ServerProcess, NodeReader> readers = new LinkedHashMap<>();
   private final AtomicLong failedReads = new AtomicLong();
@@ -59,14 +53,12 @@ final class ResizeRun {
     this.options = options;
     this.cluster = arena.cluster();
     this.operator = arena.operator();
-    this.stored = new Registers(entries);
+    this.stored = new StoredKeys(arena, entries);
     this.progress = progress;
   }
 
   SurvivalReport run() throws IOException, InterruptedException {
-    try (ClientPool loaders = loaders()) {
-      new Filling(stored, loaders.clients()).write();
-    }
+    stored.write();
     List<StoreClient> clients = arena.clients().clients();
     Workload workload = new Workload(options.load(), clients, arena.joinsSlots());
     startNanos = System.nanoTime();
@@ -82,7 +74,7 @@ final class ResizeRun {
     List<Check> checks = new ArrayList<>(List.of(completed));
     if (completed.held()) {
       say("reading back all keys and comparing replicas");
-      checks.add(readBack());
+      checks.add(stored.readBack());
       checks.addAll(new Convergence(arena).checks());
     }
     WorkloadReport judged = workload.judge(clients.getFirst());
@@ -139,7 +131,9 @@ final class ResizeRun {
     for (ServerProcess node : cluster.members()) {
       if (!readers.containsKey(node)
           && HttpProbe.get(Operator.admin(node), "/readyz").isPresent()) {
-        readers.put(node, new NodeReader(node.server(), stored, arena.timeout(), this::readFailed));
+        readers.put(
+            node,
+            new NodeReader(node.server(), stored.registers(), arena.timeout(), this::readFailed));
       }
     }
     return readers.size() == cluster.members().size();
@@ -203,23 +197,6 @@ final class ResizeRun {
                             .seenBy(node, /* withSegments= */ false)
                             .filter(reached)
                             .isPresent()));
-  }
-
-  private Check readBack() throws IOException, InterruptedException {
-    try (ClientPool loaders = loaders()) {
-      long unread = new Filling(stored, loaders.clients()).read();
-      return new Check(
-          "the keys stored at the start are intact",
-          unread == 0 && stored.wrongAnswers() == 0,
-          "%,d keys; %,d unreadable, %,d wrong replies"
-              .formatted(stored.entries().total(), unread, stored.wrongAnswers()));
-    }
-  }
-
-  private ClientPool loaders() {
-    List<Address> addresses =
-        cluster.members().stream().map(node -> node.server().address(ClientPort.ANY_KEY)).toList();
-    return arena.clients(addresses, ClientPort.ANY_KEY, LOADERS);
   }
 
   private static Check check(Phase phase, WorkloadReport load) {
