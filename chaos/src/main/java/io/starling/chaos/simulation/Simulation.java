@@ -53,7 +53,7 @@ public final class Simulation {
   private static final int RESTORED_ONE_IN = 4;
 
   /** One seed in many thousands needs more than {@link LinearizabilityChecker#STEPS_MAX}. */
-  private static final long CHECKER_STEPS_MAX = 5_000_000;
+  private static final long CHECKER_STEPS_MAX = 50_000_000;
 
   private static final Duration RUN_MAX = Duration.ofMinutes(10);
 
