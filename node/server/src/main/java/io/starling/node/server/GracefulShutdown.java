@@ -40,7 +40,10 @@ record GracefulShutdown(
     }
     // Nobody should wait for copies that were to leave this node anyway.
     Duration awaited = reconciler.own().drains() ? Duration.ZERO : restart;
-    reconciler.leave(NodeLifecycle.STOPS);
+    // A node without time to hand anything over begins no move.
+    if (deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(LOOK_AGAIN_MILLIS)) {
+      reconciler.leave(NodeLifecycle.STOPS);
+    }
     leavers.announce(awaited);
     try {
       while (System.nanoTime() - deadlineNanos < 0
@@ -63,7 +66,9 @@ record GracefulShutdown(
   }
 
   private long neededCopies() {
-    return StopQuorum.of(membership.members(), reconciler::leaveOf)
+    return StopQuorum.of(
+            membership.members(),
+            node -> node.equals(self) ? NodeLifecycle.STOPS : reconciler.leaveOf(node))
         .waitingAt(self, configurations.members());
   }
 
