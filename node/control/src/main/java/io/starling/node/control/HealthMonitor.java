@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Makes this node yield its primary roles while it is slow or partly cut off, and marks it as
@@ -115,7 +116,15 @@ final class HealthMonitor {
             peers.clock().offsetMillis(),
             peers.clock().isDisputed(),
             majority.millis(),
-            LateBackups.among(input.takeAcknowledgementTimes(), distances));
+            lateBackups(input));
+  }
+
+  private List<NodeId> lateBackups(ControllerInput input) {
+    return Stream.concat(
+            LateBackups.among(input.takeAcknowledgementTimes(), distances).stream(),
+            LateBackups.lagging(input.segments(), input.statuses()))
+        .distinct()
+        .toList();
   }
 
   HealthReport report() {

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The placements that replica count, zones and departures require, whatever the load. */
@@ -83,11 +84,33 @@ final class RequiredMoves {
             leaving.stream().anyMatch(node -> isLeftBy(node, current, target))
                 ? MoveKind.DRAIN
                 : MoveKind.FILL;
-        required.put(current.segment(), new MigrationRequest(target, kind, segment.bytes()));
+        required.put(
+            current.segment(),
+            new MigrationRequest(
+                withSuccessorInSync(target, segment, placement::leaveOf), kind, segment.bytes()));
       }
     }
     requests = required;
     return true;
+  }
+
+  /** An ailing primary may never bring a lagging member into sync, so it yields to one that is. */
+  static Placement<NodeId> withSuccessorInSync(
+      Placement<NodeId> target,
+      SegmentSnapshot segment,
+      Function<NodeId, NodeLifecycle> lifecycles) {
+    Configuration current = segment.configuration();
+    if (lifecycles.apply(current.primary()) != NodeLifecycle.YIELDS
+        || target.primary().equals(current.primary())
+        || !target.members().equals(current.members())
+        || segment.equalMembers().contains(target.primary())) {
+      return target;
+    }
+    return segment.equalMembers().stream()
+        .filter(node -> !lifecycles.apply(node).isLeaving())
+        .findFirst()
+        .map(node -> new Placement<>(node, target.members()))
+        .orElse(target);
   }
 
   /** A far or slow backup that stays does not turn a repair into a drain. */

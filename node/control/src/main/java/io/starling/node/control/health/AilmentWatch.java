@@ -30,6 +30,12 @@ public final class AilmentWatch {
   public void observe(Symptoms symptoms, long nowNanos) {
     cutOff = symptoms.cutOff().stream().map(NodeStatus::nodeId).toList();
     Ailment seen = symptoms.ailment();
+    // Catching up fills a narrow link, so the ailment lasts until that is done.
+    if (seen == Ailment.NONE
+        && ailment == Ailment.NETWORK
+        && symptoms.primariesFindingItLate() > 0) {
+      seen = Ailment.NETWORK;
+    }
     if (!hasSymptom) {
       symptomSinceNanos = nowNanos;
     }

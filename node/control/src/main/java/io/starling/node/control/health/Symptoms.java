@@ -95,10 +95,13 @@ public record Symptoms(
         && !hasMoreTraffic()
         && peers.lateMillis() < LATE_MILLIS
         && own.syncMillis() < ROUND_TRIP_MILLIS
-        && statuses.stream().filter(other -> other.report().health().late().contains(self)).count()
-            >= 2
+        && primariesFindingItLate() >= 2
         && statuses.stream()
             .anyMatch(it -> it.nodeId().equals(self) && it.report().utilisation().cpu() < HAS_TIME);
+  }
+
+  long primariesFindingItLate() {
+    return statuses.stream().filter(other -> other.report().health().late().contains(self)).count();
   }
 
   private boolean hasMoreTraffic() {

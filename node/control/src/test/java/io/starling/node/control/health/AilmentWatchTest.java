@@ -4,14 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.Ailment;
+import io.starling.gossip.status.HealthReport;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.gossip.status.Stamp;
 import io.starling.node.ping.ClockReport;
 import io.starling.node.ping.PeerExperience;
 import io.starling.node.ping.PingMessage.Ping;
 import io.starling.node.ping.Vitals;
+import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class AilmentWatchTest {
@@ -66,6 +73,58 @@ final class AilmentWatchTest {
       pass(WELL, 1);
       assertEquals(Ailment.NONE, watch.ailment());
     }
+  }
+
+  @Test
+  void aNetworkAilsUntilItsCopiesHaveCaughtUp() {
+    pass(backupOf(List.of()), 30);
+    assertEquals(Ailment.NONE, watch.ailment());
+    pass(SLOW, 3);
+
+    pass(backupOf(List.of()), 60);
+    assertEquals(Ailment.NETWORK, watch.ailment());
+
+    pass(backupOf(List.of(WELL.self())), 10);
+    assertEquals(Ailment.NONE, watch.ailment());
+  }
+
+  /** A node that answers pings promptly, and whose primary has one other backup in sync. */
+  private Symptoms backupOf(List<NodeId> alsoInSync) {
+    NodeId primary = new NodeId(0, 2);
+    NodeId other = new NodeId(0, 3);
+    SegmentSnapshot segment =
+        new SegmentSnapshot(
+            new Configuration(0, 1, primary, List.of(WELL.self(), primary, other)),
+            true,
+            true,
+            true,
+            true,
+            true,
+            false,
+            false,
+            1,
+            0,
+            100,
+            Stream.concat(alsoInSync.stream(), Stream.of(other)).toList(),
+            List.of(),
+            null);
+    NodeStatus own = status(WELL.self(), watch.ailment(), List.of());
+    List<NodeId> late = LateBackups.lagging(List.of(segment), List.of(own)).toList();
+    return new Symptoms(
+        WELL.self(),
+        USUAL,
+        false,
+        false,
+        WELL.peers(),
+        List.of(own, status(primary, Ailment.NONE, late)));
+  }
+
+  private static NodeStatus status(NodeId node, Ailment ailment, List<NodeId> late) {
+    return Neighbours.status(
+        node,
+        Stamp.NONE,
+        NodeLifecycle.STAYS,
+        new HealthReport(0, List.of(), ailment, List.of(), 0, false, 1, late));
   }
 
   private void pass(Symptoms symptoms, int seconds) {
