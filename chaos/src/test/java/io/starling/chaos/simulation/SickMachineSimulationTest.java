@@ -93,8 +93,7 @@ class SickMachineSimulationTest {
     stage
         .cluster()
         .network()
-        .setQuality(
-            primary.index(), sick.index(), LinkQuality.HEALTHY.slower(160_000_000).losing(40));
+        .setQuality(primary.index(), sick.index(), LinkQuality.HEALTHY.slower(1_900_000_000));
     leaving.drain();
     stage.await("the move", () -> !stage.latest(0).hasMember(leaving.id()));
     primary.crash();
