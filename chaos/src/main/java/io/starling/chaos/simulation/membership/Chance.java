@@ -3,11 +3,16 @@ package io.starling.chaos.simulation.membership;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
+import java.util.AbstractQueue;
 import java.util.Collections;
+import java.util.Iterator;
+import java.util.Queue;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Hooks;
 
 /**
  * What ScaleCube draws: it asks the JVM's own sources of chance, {@link Collections#shuffle} and
@@ -21,7 +26,15 @@ final class Chance {
 
   private static final VarHandle THREAD_SEED = takeOver();
 
+  /** The instance whose step runs in this thread. */
+  private static final ThreadLocal<@Nullable Chance> RUNNING = new ThreadLocal<>();
+
+  static {
+    Hooks.addQueueWrapper(Chance.class.getName(), Chance::reseeding);
+  }
+
   private final RandomGenerator random;
+  private long seed;
 
   Chance(RandomGenerator random) {
     this.random = random;
@@ -44,10 +57,65 @@ final class Chance {
     SHUFFLES.set(new SplittableRandom(random.nextLong()));
     // Asked once, it gives the thread a seed of its own first.
     ThreadLocalRandom unused = ThreadLocalRandom.current();
-    // What it draws depends on the number of the thread, too, which is another one each time.
-    THREAD_SEED.set(
-        Thread.currentThread(), random.nextLong() - 2 * Thread.currentThread().threadId());
-    step.run();
+    seedThread(random.nextLong());
+    RUNNING.set(this);
+    try {
+      step.run();
+    } finally {
+      RUNNING.remove();
+    }
+  }
+
+  private void seedThread(long next) {
+    seed = next;
+    THREAD_SEED.set(Thread.currentThread(), threadSeed());
+  }
+
+  /** Every draw adds twice the thread's id to its seed. This cancels that for one draw. */
+  private long threadSeed() {
+    return seed - 2 * Thread.currentThread().threadId();
+  }
+
+  private static <T> Queue<T> reseeding(Queue<T> queue) {
+    Chance running = RUNNING.get();
+    return running == null ? queue : running.new ReseedingQueue<>(queue);
+  }
+
+  /** A step can handle several queued events, and draws once for each new member among them. */
+  private final class ReseedingQueue<T> extends AbstractQueue<T> {
+    private final Queue<T> queue;
+
+    ReseedingQueue(Queue<T> queue) {
+      this.queue = queue;
+    }
+
+    @Override
+    public @Nullable T poll() {
+      if ((long) THREAD_SEED.get(Thread.currentThread()) != threadSeed()) {
+        seedThread(seed + 1);
+      }
+      return queue.poll();
+    }
+
+    @Override
+    public boolean offer(T element) {
+      return queue.offer(element);
+    }
+
+    @Override
+    public @Nullable T peek() {
+      return queue.peek();
+    }
+
+    @Override
+    public Iterator<T> iterator() {
+      return queue.iterator();
+    }
+
+    @Override
+    public int size() {
+      return queue.size();
+    }
   }
 
   private static final class Shuffler extends Random {
