@@ -17,11 +17,13 @@ public final class AilmentWatch {
   private static final long GAP_NANOS = Duration.ofSeconds(5).toNanos();
   private static final long RECOVERY_NANOS_MIN = Duration.ofSeconds(10).toNanos();
   private static final long RECOVERY_NANOS_MAX = Duration.ofMinutes(10).toNanos();
+  private static final long CATCH_UP_NANOS_MAX = Duration.ofMinutes(10).toNanos();
 
   private Ailment ailment = Ailment.NONE;
   private boolean hasSymptom;
   private long symptomSinceNanos;
   private long symptomAtNanos;
+  private long measuredAtNanos;
   private long beganAtNanos;
   private @Nullable Long endedAtNanos;
   private long recoveryNanos;
@@ -30,9 +32,14 @@ public final class AilmentWatch {
   public void observe(Symptoms symptoms, long nowNanos) {
     cutOff = symptoms.cutOff().stream().map(NodeStatus::nodeId).toList();
     Ailment seen = symptoms.ailment();
-    // Catching up fills a narrow link, so the ailment lasts until that is done.
+    if (seen != Ailment.NONE) {
+      measuredAtNanos = nowNanos;
+    }
+    // Catching up fills a narrow link, so the ailment lasts until that is done. A copy can also lag
+    // for another reason, or because writers no longer wait for it, so this has a limit.
     if (seen == Ailment.NONE
         && ailment == Ailment.NETWORK
+        && nowNanos - measuredAtNanos < CATCH_UP_NANOS_MAX
         && symptoms.primariesFindingItLate() > 0) {
       seen = Ailment.NETWORK;
     }

@@ -88,6 +88,16 @@ final class AilmentWatchTest {
     assertEquals(Ailment.NONE, watch.ailment());
   }
 
+  @Test
+  void aCopyThatNeverCatchesUpDoesNotKeepItsNodeAiling() {
+    pass(SLOW, 3);
+    pass(backupOf(List.of()), 590);
+    assertEquals(Ailment.NETWORK, watch.ailment());
+
+    pass(backupOf(List.of()), 20);
+    assertEquals(Ailment.NONE, watch.ailment());
+  }
+
   /** A node that answers pings promptly, and whose primary has one other backup in sync. */
   private Symptoms backupOf(List<NodeId> alsoInSync) {
     NodeId primary = new NodeId(0, 2);
