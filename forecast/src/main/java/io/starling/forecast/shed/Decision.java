@@ -1,6 +1,7 @@
 package io.starling.forecast.shed;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node should shed now.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param moves to be begun now; those to one target are one batch: offered, granted, and counted as
  *     one
  * @param explanations of what was taken, or of every candidate if asked for
+ * @param veto null unless the rule searched, and ruled out a move without finding another
  * @param <N> the name of a node
  */
 public record Decision<N extends Comparable<N>>(
@@ -20,7 +22,18 @@ public record Decision<N extends Comparable<N>>(
     boolean early,
     Standstill standstill,
     List<Move<N>> moves,
-    List<Explanation<N>> explanations) {
+    List<Explanation<N>> explanations,
+    @Nullable Veto veto) {
+  /** A decision without a veto. */
+  public Decision(
+      boolean over,
+      boolean early,
+      Standstill standstill,
+      List<Move<N>> moves,
+      List<Explanation<N>> explanations) {
+    this(over, early, standstill, moves, explanations, null);
+  }
+
   public Decision {
     moves = List.copyOf(moves);
     explanations = List.copyOf(explanations);
@@ -32,9 +45,10 @@ public record Decision<N extends Comparable<N>>(
     NOT_OVER("load is in balance with the other nodes"),
     NOT_YET_CERTAIN("waiting to see whether the high load persists"),
     SELF_DISTRUSTED("the node's view of the cluster is currently unreliable"),
-    SELF_LEAVING("the node is draining or leaving, so its segments are already being reassigned"),
-    MOVES_UNDER_WAY("concurrent move limit reached"),
-    CHURN_SPENT("move budget for this window is used up"),
+    SELF_LEAVING(
+        "the node is draining, leaving or ailing, so its segments are already being reassigned"),
+    MOVES_UNDER_WAY("the concurrent move limit is reached"),
+    CHURN_SPENT("the move budget for this window is used up"),
     NOTHING_WORTHWHILE("no move gains more than it costs"),
     BACKED_OFF("backed off: the load is noisy, and the imbalance has not lasted long enough");
 
@@ -52,7 +66,11 @@ public record Decision<N extends Comparable<N>>(
 
   /** The same, of a node that has these reasons to shed anything. */
   Decision<N> because(boolean isOver, boolean isEarly) {
-    return new Decision<>(isOver, isEarly, standstill, moves, explanations);
+    return new Decision<>(isOver, isEarly, standstill, moves, explanations, veto);
+  }
+
+  Decision<N> with(@Nullable Veto found) {
+    return new Decision<>(over, early, standstill, moves, explanations, found);
   }
 
   static <N extends Comparable<N>> Decision<N> none(boolean over, Standstill standstill) {

@@ -82,12 +82,22 @@ final class MoveSearch<N extends Comparable<N>> {
       }
     }
     List<Move<N>> moves = taken.stream().map(Explanation::move).toList();
-    return new Decision<>(
-        true,
-        /* early= */ false,
-        moves.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
-        moves,
-        taken);
+    Decision<N> decision =
+        new Decision<>(
+            true,
+            /* early= */ false,
+            moves.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
+            moves,
+            taken);
+    return moves.isEmpty() ? decision.with(veto(decision)) : decision;
+  }
+
+  private @Nullable Veto veto(Decision<N> decision) {
+    return segments().values().stream()
+        .map(segment -> Shift.ofCopy(segment, utilisation))
+        .max(Comparator.comparingDouble(Shift::shareOfOwn))
+        .map(busiest -> Veto.ofBest(explain(busiest.number(), decision)))
+        .orElse(null);
   }
 
   /** Every way to be rid of a segment, judged beside what was decided. */
@@ -135,7 +145,9 @@ final class MoveSearch<N extends Comparable<N>> {
       case BACKED_OFF -> Verdict.BACKED_OFF;
       case MOVES_UNDER_WAY, CHURN_SPENT -> Verdict.OUTSIDE_BUDGET;
       case SELF_DISTRUSTED, SELF_LEAVING -> Verdict.SELF_STANDS_STILL;
-      case NONE, NOTHING_WORTHWHILE -> net < bar ? Verdict.BELOW_BAR : Verdict.NOT_CHOSEN;
+      case NONE -> net < bar ? Verdict.BELOW_BAR : Verdict.NOT_CHOSEN;
+      case NOTHING_WORTHWHILE ->
+          net < bar ? Verdict.BELOW_BAR : fits(shift) ? Verdict.NOT_CHOSEN : Verdict.OUTSIDE_BUDGET;
     };
   }
 

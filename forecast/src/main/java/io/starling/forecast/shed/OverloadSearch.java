@@ -105,7 +105,21 @@ final class OverloadSearch<N extends Comparable<N>> {
       }
       takeBest(/* roleOnly= */ false);
     }
-    return decision(over, !over);
+    Decision<N> decision = decision(over, !over);
+    return taken.isEmpty() ? decision.with(veto(decision)) : decision;
+  }
+
+  private @Nullable Veto veto(Decision<N> decision) {
+    return segments.keySet().stream()
+        .max(Comparator.comparingDouble(this::shareAtRisk))
+        .map(busiest -> Veto.ofBest(explain(busiest, decision)))
+        .orElse(null);
+  }
+
+  private double shareAtRisk(int segment) {
+    return Math.max(
+        overload.shareAtRisk(outlooks.ofMove(segment, /* roleOnly= */ true)),
+        overload.shareAtRisk(outlooks.ofMove(segment, /* roleOnly= */ false)));
   }
 
   Decision<N> review(Decision<N> proposed, boolean optional) {
@@ -120,7 +134,8 @@ final class OverloadSearch<N extends Comparable<N>> {
         taken.add(each);
       }
     }
-    return decision(proposed.over(), proposed.early());
+    Veto veto = new Veto(proposed.moves().getFirst().segment(), Verdict.DEFERRED);
+    return decision(proposed.over(), proposed.early()).with(taken.isEmpty() ? veto : null);
   }
 
   List<Explanation<N>> explain(int number, Decision<N> decision) {
@@ -315,7 +330,12 @@ final class OverloadSearch<N extends Comparable<N>> {
     if (scored.net() <= 0) {
       return scored.gain() <= 0 ? Verdict.NO_DROP : Verdict.COST_OUTWEIGHS;
     }
-    return scored.net() <= minimumGain ? Verdict.BELOW_BAR : Verdict.NOT_CHOSEN;
+    if (scored.net() <= minimumGain) {
+      return Verdict.BELOW_BAR;
+    }
+    return candidate.shift().roleOnly() || pressure.slots() > 0
+        ? Verdict.NOT_CHOSEN
+        : Verdict.OUTSIDE_BUDGET;
   }
 
   private Explanation<N> explanation(Candidate<N> candidate, int target, Verdict verdict) {

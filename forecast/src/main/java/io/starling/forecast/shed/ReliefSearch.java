@@ -53,6 +53,11 @@ final class ReliefSearch<N extends Comparable<N>> {
   private final TreeSet<Integer> copyTargets = new TreeSet<>();
   private double bytes;
 
+  /** The first of this search, which begins with the best candidate. */
+  private @Nullable Veto firstVeto;
+
+  private @Nullable Veto dominant;
+
   ReliefSearch(
       Policy policy,
       ToLongFunction<N> hash,
@@ -82,14 +87,21 @@ final class ReliefSearch<N extends Comparable<N>> {
       }
     }
     if (roleOnly && cluster.own() > (1 - WORTHWHILE) * before) {
+      taken.forEach(each -> veto(each.move().segment(), Verdict.BELOW_BAR));
       taken.clear();
     }
+    Veto veto = firstVeto == null ? dominant : firstVeto;
     return new Decision<>(
         /* over= */ true,
         /* early= */ false,
         taken.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
         taken.stream().map(Explanation::move).toList(),
-        taken);
+        taken,
+        taken.isEmpty() ? veto : null);
+  }
+
+  private void veto(int segment, Verdict verdict) {
+    firstVeto = firstVeto == null ? new Veto(segment, verdict) : firstVeto;
   }
 
   private boolean wantsAnotherCopy() {
@@ -116,6 +128,9 @@ final class ReliefSearch<N extends Comparable<N>> {
         all.stream()
             .filter(each -> !negligible.contains(each.number()) && each.shareOfOwn() <= DOMINANT)
             .toList();
+    if (!all.isEmpty() && all.getFirst().shareOfOwn() > DOMINANT) {
+      dominant = new Veto(all.getFirst().number(), Verdict.DOMINANT);
+    }
     double least =
         roleOnly || useful.isEmpty()
             ? 0
@@ -133,7 +148,11 @@ final class ReliefSearch<N extends Comparable<N>> {
   private void tryToMove(Shift<N> shift) {
     // Where only copying helps, the hot segments must go, although the node is saturated.
     Verdict veto = guards.ofSegment(shift);
-    Integer target = veto == null || veto == Verdict.HOT_ON_SATURATED ? target(shift) : null;
+    if (veto != null && veto != Verdict.HOT_ON_SATURATED) {
+      veto(shift.number(), veto);
+      return;
+    }
+    Integer target = target(shift);
     if (target != null) {
       taken.add(score.explanation(shift, target, 0, Verdict.TAKEN));
       cluster.shift(target, shift.load(), shift.bytes());
@@ -148,12 +167,22 @@ final class ReliefSearch<N extends Comparable<N>> {
   private @Nullable Integer target(Shift<N> shift) {
     double[] nets = new double[cluster.size()];
     double best = 0;
+    Verdict ofIdlest = null;
+    double idlest = Double.POSITIVE_INFINITY;
     for (int target = 0; target < nets.length; target++) {
-      nets[target] =
-          isOpen(shift, target)
-              ? score.gain(shift, target) - score.costs(shift, target).total()
-              : 0;
-      best = Math.max(best, nets[target]);
+      if (target != cluster.self() && shift.isMember(target) == shift.roleOnly()) {
+        Verdict veto = against(shift, target);
+        nets[target] =
+            veto == null ? score.gain(shift, target) - score.costs(shift, target).total() : 0;
+        best = Math.max(best, nets[target]);
+        if (cluster.utilisation(target) < idlest) {
+          idlest = cluster.utilisation(target);
+          ofIdlest = veto == null ? Verdict.COST_OUTWEIGHS : veto;
+        }
+      }
+    }
+    if (best <= 0 && ofIdlest != null) {
+      veto(shift.number(), ofIdlest);
     }
     List<N> good = new ArrayList<>();
     for (int target = 0; target < nets.length; target++) {
@@ -166,20 +195,21 @@ final class ReliefSearch<N extends Comparable<N>> {
         : cluster.indexOf(Rendezvous.ranked(shift.number(), good, hash).getFirst());
   }
 
-  private boolean isOpen(Shift<N> shift, int target) {
-    if (target == cluster.self()
-        || shift.isMember(target) != shift.roleOnly()
-        || cluster.own() - cluster.utilisation(target) < EVEN * before
-        || cluster.with(target, shift.amounts())
-            > bearable.applyAsDouble(cluster.node(target).id())) {
-      return false;
+  private @Nullable Verdict against(Shift<N> shift, int target) {
+    if (cluster.own() - cluster.utilisation(target) < EVEN * before) {
+      return Verdict.TARGET_TOO_BUSY;
+    }
+    if (cluster.with(target, shift.amounts()) > bearable.applyAsDouble(cluster.node(target).id())) {
+      return Verdict.TARGET_OVERFILLED;
     }
     Verdict veto = guards.ofTarget(target);
-    boolean free = veto == null || veto == Verdict.TARGET_TOO_BUSY;
-    boolean open =
-        shift.roleOnly()
-            ? free || veto == Verdict.TARGET_BUSY
-            : free && (copyTargets.contains(target) || copyTargets.size() < pressure.slots());
-    return open && guards.ofPair(shift, target, /* endsOverload= */ true) == null;
+    if (veto != null
+        && veto != Verdict.TARGET_TOO_BUSY
+        && (veto != Verdict.TARGET_BUSY || !shift.roleOnly())) {
+      return veto;
+    }
+    return shift.roleOnly() || copyTargets.contains(target) || copyTargets.size() < pressure.slots()
+        ? guards.ofPair(shift, target, /* endsOverload= */ true)
+        : Verdict.OUTSIDE_BUDGET;
   }
 }

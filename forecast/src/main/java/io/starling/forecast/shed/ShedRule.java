@@ -75,9 +75,12 @@ public final class ShedRule<N extends Comparable<N>> {
     View<N> present = view.ofThePresent();
     Decision<N> roles =
         new ReliefSearch<>(policy, hash, present, filter, bearable).decide(/* roleOnly= */ true);
-    return copies && roles.moves().isEmpty()
-        ? new ReliefSearch<>(policy, hash, present, filter, bearable).decide(/* roleOnly= */ false)
-        : roles;
+    if (!copies || !roles.moves().isEmpty()) {
+      return roles;
+    }
+    Decision<N> whole =
+        new ReliefSearch<>(policy, hash, present, filter, bearable).decide(/* roleOnly= */ false);
+    return whole.moves().isEmpty() && whole.veto() == null ? roles : whole;
   }
 
   private Judgement<N> judge(View<N> view) {

@@ -34,7 +34,9 @@ public enum Verdict {
   TARGET_FILLS_FIRST("the target would be full before this node"),
   REQUEST_IGNORED("the segment's primary did not carry out a recent request to move it"),
   TARGET_LOOP_FULL("the move would overload one of the target's event loops"),
-  TARGET_FAR("the target is far from a majority, and nearer members can carry the role");
+  TARGET_FAR("the target is far from a majority, and nearer members can carry the role"),
+  DOMINANT("the segment has most of the load, and would take the overload along"),
+  RULE_WAITS("eligible, but the rule waits");
 
   private final String text;
 

@@ -11,6 +11,7 @@ import io.starling.node.admin.ControlTurn;
 import io.starling.node.control.Controller;
 import io.starling.node.control.balance.Balancer;
 import io.starling.node.control.balance.DecisionLog;
+import io.starling.node.control.balance.DecisionRecord;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.controlloop.ControlLoop;
 import io.starling.node.controlloop.OperatorOverrides;
@@ -162,7 +163,7 @@ public final class MoveActions {
                     known
                         + "\n"
                         + layoutOf(known.segment())
-                        + standstill()
+                        + rules(preview.record())
                         + ExplainText.of(
                             preview.view(),
                             balancer.policy().balanceOn(),
@@ -185,12 +186,8 @@ public final class MoveActions {
     return known != null && known.primary().equals(self);
   }
 
-  /** What holds whatever the candidates are worth. */
-  private String standstill() {
-    String why = controller.balancer().standstill(System.nanoTime());
-    return why.isEmpty()
-        ? ""
-        : "No balancing move starts now, regardless of the verdicts below:\n" + why + "\n\n";
+  private static String rules(DecisionRecord decision) {
+    return "Rules for load, most urgent first:\n" + decision.text() + "\n";
   }
 
   private Outcome plan() {
@@ -200,7 +197,7 @@ public final class MoveActions {
             preview ->
                 new Done(
                     new CapacityExplanation(controller, preview)
-                        .addTo(PlanText.of(preview, controller.balancer(), System.nanoTime()))
+                        .addTo(PlanText.of(preview, controller.balancer()))
                         .withLayout(layout.lines(this::leads))
                         .toJson()))
         .orElseGet(() -> new Refused(TOO_EARLY));
@@ -216,6 +213,9 @@ public final class MoveActions {
           .append(entry.terms().isEmpty() ? "" : "\n    " + entry.terms())
           .append('\n');
     }
-    return new Done(text.isEmpty() ? "no decisions yet" : text.toString());
+    return new Done(
+        (text.isEmpty() ? "no decisions yet\n" : text.toString())
+            + "\n"
+            + rules(controller.balancer().latestDecision()));
   }
 }

@@ -26,11 +26,11 @@ final class PlanText {
   private PlanText() {}
 
   /** The decision that this node comes to, with what it was made from. */
-  static PlanReport of(Preview preview, Balancer balancer, long nowNanos) {
+  static PlanReport of(Preview preview, Balancer balancer) {
     View<NodeId> view = preview.view();
     Decision<NodeId> decision = preview.decision();
-    String standstill = balancer.standstill(nowNanos);
-    boolean sheds = balancer.suspension().isEmpty() && !decision.moves().isEmpty();
+    String standstill = preview.record().standstill();
+    boolean sheds = standstill.isEmpty() && !decision.moves().isEmpty();
     BalanceOn balanceOn = balancer.policy().balanceOn();
     SortedMap<Integer, Timing> timings = preview.timings();
     NodeView<NodeId> self =

@@ -136,7 +136,7 @@ final class ControlPlane {
     LoadGauges.register(metrics, controller.load());
     SegmentGauges.register(
         metrics, controller.load()::load, parts.settings().process().metricsSegments());
-    MoveGauges.register(metrics, controller.migrations(), controller.balancer().lessons());
+    MoveGauges.register(metrics, controller.migrations(), controller.balancer());
     scaleAdvice.register(metrics);
     loop.partition().layouts().register(metrics);
     metrics.gauge("feature.level", "Lowest feature level of any segment.", picture::featureLevel);

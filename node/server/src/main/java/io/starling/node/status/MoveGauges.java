@@ -1,6 +1,7 @@
 package io.starling.node.status;
 
 import io.starling.gossip.status.MovePhase;
+import io.starling.node.control.balance.Balancer;
 import io.starling.node.control.balance.Lessons;
 import io.starling.node.control.progress.MigrationTracker;
 import io.starling.node.metrics.NodeMetrics;
@@ -12,7 +13,8 @@ import java.util.TreeMap;
 public final class MoveGauges {
   private MoveGauges() {}
 
-  public static void register(NodeMetrics metrics, MigrationTracker book, Lessons lessons) {
+  public static void register(NodeMetrics metrics, MigrationTracker book, Balancer balancer) {
+    Lessons lessons = balancer.lessons();
     metrics.gauge("moves.in.flight", "Outgoing moves in progress.", () -> book.report().underWay());
     metrics.gauges("moves.phase", "Outgoing moves in each phase.", "phase", () -> byPhase(book));
     metrics.total("moves.done", "Completed moves.", () -> book.report().done());
@@ -28,6 +30,13 @@ public final class MoveGauges {
         () -> book.report().pace().isLate() ? 1 : 0);
     metrics.times(
         "moves", "Time from the offer of a move until the target's copy counts.", book.took());
+    metrics.totals(
+        "moves.chosen", "Moves that each rule for load chose.", "rule", balancer.counts()::moves);
+    metrics.totals(
+        "decisions.held",
+        "Decisions that moved no load, by the wait or veto that held them.",
+        "cause",
+        balancer.counts()::holds);
     metrics.total("moves.judged", "Moves whose effect was evaluated.", lessons::judged);
     metrics.total("moves.hurt", "Evaluated moves that made service worse.", lessons::hurt);
     metrics.gauge(

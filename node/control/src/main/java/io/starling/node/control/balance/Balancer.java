@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which segments this node moves, and follows each decision to its end. {@link MovePlanner}
@@ -42,6 +43,8 @@ public final class Balancer {
   private final RollbackRequests rollbacks = new RollbackRequests();
   private final MoveEvaluator evaluator = new MoveEvaluator();
   private final RollbackPolicy rollbackPolicy = new RollbackPolicy();
+  private final DecisionCounts counts = new DecisionCounts();
+  private DecisionRecord latest = DecisionRecord.NONE;
   private Topology topology = Topology.EMPTY;
   private boolean paused;
   private boolean tooFewNodes;
@@ -151,19 +154,35 @@ public final class Balancer {
     planner.spreading.observeHealth(around);
     tooFewNodes = planner.spreading.hasTooFewNodes(around);
     ProjectedCluster cluster = project(around, structural, nowNanos, nowMillis).orElse(null);
-    if (!suspension().isEmpty()) {
-      planner.stall.explain(this::suspension, nowNanos, nowMillis);
-    } else if (cluster == null) {
-      planner.stall.explain(
-          () ->
-              around.own().segments().isEmpty()
-                  ? "it holds no segments"
-                  : "another node has not reported its load yet",
-          nowNanos,
-          nowMillis);
+    Hold suspension = suspension();
+    if (suspension == null && cluster != null) {
+      MovePlan plan = planner.decide(cluster);
+      plan.ranked().forEach(started -> requests.started(started.decision(), nowNanos));
+      latest = plan.record();
     } else {
-      planner.decide(cluster).forEach(started -> requests.started(started.decision(), nowNanos));
+      Obstacle missing =
+          around.own().segments().isEmpty() ? Obstacle.NO_SEGMENTS : Obstacle.NO_REPORTS;
+      latest =
+          DecisionRecord.suspended(suspension == null ? missing.hold() : suspension, nowMillis);
     }
+    counts.add(latest);
+    planner.stall.explain(latest, () -> !hasPeerWithRoom(around), nowNanos, nowMillis);
+  }
+
+  private boolean hasPeerWithRoom(BalancerInput around) {
+    return around.peers().stream()
+        .filter(peer -> peer.stays() && !peer.id().equals(self))
+        .map(peer -> around.load(peer.id()))
+        .anyMatch(load -> !state.isOverloaded(load) && !load.isSaturated());
+  }
+
+  /** What the rules for load made of the last call of {@link #decide}. */
+  public DecisionRecord latestDecision() {
+    return latest;
+  }
+
+  public DecisionCounts counts() {
+    return counts;
   }
 
   private void followMoves(BalancerInput around, long nowNanos, long nowMillis) {
@@ -198,24 +217,12 @@ public final class Balancer {
       long nowNanos,
       long nowMillis) {
     return project(around, structural, nowNanos, nowMillis)
-        .map(cluster -> new Preview(state, planner, cluster));
+        .map(cluster -> new Preview(state, planner, cluster, suspension()));
   }
 
-  /** Why no automatic move starts at all; empty if they may. */
-  public String suspension() {
-    if (paused) {
-      return "moves are paused";
-    }
-    return tooFewNodes
-        ? "balancing is suspended: the cluster has fewer nodes than the replication factor"
-        : "";
-  }
-
-  /** Why load is not evened out now; empty if it may be. */
-  public String standstill(long nowNanos) {
-    return suspension().isEmpty() && planner.spreading.isFilling(nowNanos)
-        ? "load balancing waits until an underfilled node is filled, except under overload"
-        : suspension();
+  /** Why no automatic move starts at all; null if they may. */
+  private @Nullable Hold suspension() {
+    return Hold.first(Obstacle.PAUSED.when(paused), Obstacle.TOO_FEW_NODES.when(tooFewNodes));
   }
 
   /** Rolls back a move that made service worse, and avoids its target for a while. */

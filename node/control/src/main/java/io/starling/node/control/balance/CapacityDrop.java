@@ -19,7 +19,9 @@ final class CapacityDrop {
     cores = presentCores;
   }
 
-  boolean isRecent(ReportedCluster reported) {
-    return droppedNanos != null && reported.nowNanos - droppedNanos < reported.gossipNanos();
+  @Nullable Hold hold(ReportedCluster reported) {
+    return droppedNanos == null
+        ? null
+        : Obstacle.QUOTA_CUT.lasting(droppedNanos + reported.gossipNanos() - reported.nowNanos);
   }
 }

@@ -27,12 +27,20 @@ import org.jspecify.annotations.Nullable;
  */
 record LastResort(BalancerState state, MoveConstraints allowed)
     implements Outlooks<NodeId>, MoveFilter<NodeId> {
-  LoadDecisions.Choice choose() {
+  /**
+   * @param outer what the planner holds this rule back for, if anything
+   */
+  Ruling choose(@Nullable Hold outer) {
+    if (outer != null) {
+      boolean overloaded = state.isOverloaded(allowed.cluster().report(state.self));
+      return Ruling.without(LoadRule.LAST_RESORT, overloaded ? outer : null);
+    }
     OverloadRule<NodeId> rule = new OverloadRule<NodeId>(state.policy, List.of()).within(this);
     OverloadRisk risk = rule.risks(allowed.cluster().ownCapacity(), ofNode(state.self)).getFirst();
     return risk.utilisation() > risk.threshold()
-        ? LoadDecisions.Choice.ofOverload(state.self, rule.decide(view(), this), risk)
-        : LoadDecisions.Choice.NONE;
+        ? Ruling.ofRisk(LoadRule.LAST_RESORT, rule.decide(view(), this), state.self, risk)
+            .judgedBy(segment -> rule.explain(view(), this, segment))
+        : Ruling.of(LoadRule.LAST_RESORT, LoadDecisions.NOT_OVER, Reason.NONE, risk.resource());
   }
 
   View<NodeId> view() {

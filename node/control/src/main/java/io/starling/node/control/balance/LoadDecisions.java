@@ -1,5 +1,7 @@
 package io.starling.node.control.balance;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
@@ -11,10 +13,11 @@ import io.starling.forecast.shed.OverloadRisk;
 import io.starling.forecast.shed.OverloadRule;
 import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.SegmentView;
+import io.starling.forecast.shed.ShedRule;
 import io.starling.forecast.shed.Trigger;
-import io.starling.forecast.shed.Verdict;
 import io.starling.forecast.shed.View;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.LoopLoad;
 import io.starling.node.control.outlook.OutlookTracker;
 import io.starling.storage.id.NodeId;
@@ -42,6 +45,8 @@ final class LoadDecisions {
 
   private static final double FALLEN = 0.6;
 
+  static final Decision<NodeId> NOT_OVER = none(/* over= */ false, Standstill.NOT_OVER);
+
   private final BalancerState state;
   private final OutlookTracker own;
   private final SurgeRelief surge;
@@ -51,26 +56,6 @@ final class LoadDecisions {
 
   /** By segment, the rate whose present load caused its move. */
   private final TreeMap<Integer, Resource> causes = new TreeMap<>();
-
-  /**
-   * @param resource the one that caused the moves
-   */
-  record Choice(Priority priority, Decision<NodeId> decision, Reason reason, Resource resource) {
-    static final Choice NONE =
-        new Choice(
-            Priority.OVERLOAD,
-            none(/* over= */ false, Standstill.NOT_OVER),
-            Reason.NONE,
-            Resource.PRESENCE);
-
-    static Choice ofOverload(NodeId self, Decision<NodeId> decision, OverloadRisk risk) {
-      return new Choice(
-          Priority.OVERLOAD,
-          decision,
-          decision.moves().isEmpty() ? Reason.NONE : Reason.of(self, risk),
-          risk.resource());
-    }
-  }
 
   LoadDecisions(BalancerState state, SurgeRelief surge) {
     this.surge = surge;
@@ -103,37 +88,82 @@ final class LoadDecisions {
   /**
    * The moves that lower this node's risk of overload. A surge is left to {@link SurgeRelief}.
    *
-   * @param cpuWaits whether nothing moves if the nearest risk is one of the CPU
+   * @param outer what the planner holds this rule back for, if anything
+   * @param ofCpu the same, if the nearest risk is one of the CPU
    */
-  Choice relieve(MoveConstraints allowed, boolean cpuWaits) {
+  Ruling relieve(MoveConstraints allowed, @Nullable Hold outer, @Nullable Hold ofCpu) {
     ProjectedCluster cluster = allowed.cluster();
-    OverloadRisk risk = trigger(cluster);
-    return risk == null || (cpuWaits && risk.resource() == Resource.CPU)
-        ? Choice.NONE
-        : Choice.ofOverload(
-            state.self,
-            overloadRule(cluster).within(allowed).decide(cluster.overloadView(), cluster),
-            risk);
+    OverloadRule<NodeId> rule = overloadRule(cluster).within(allowed);
+    return relieve(cluster, rule, outer, ofCpu)
+        .judgedBy(segment -> rule.explain(cluster.overloadView(), cluster, segment));
+  }
+
+  private Ruling relieve(
+      ProjectedCluster cluster,
+      OverloadRule<NodeId> rule,
+      @Nullable Hold outer,
+      @Nullable Hold ofCpu) {
+    List<OverloadRisk> risks = rule.risks(cluster.ownCapacity(), cluster.ofNode(state.self));
+    if (risks.stream().noneMatch(risk -> risk.triggers(state.policy.confidence()))) {
+      return Ruling.without(LoadRule.OVERLOAD, holdWithoutRisk(cluster));
+    }
+    long calmMillis = Math.abs(cluster.reported.nowMillis - safeAtMillis);
+    Hold burst = Obstacle.BURST.lasting(MILLISECONDS.toNanos(BURST.toMillis() - calmMillis));
+    OverloadRisk risk = nearest(cluster, risks, burst == null ? 0 : 1);
+    Hold hold =
+        Hold.first(
+            outer,
+            // An announced event is no burst, and would begin during the wait.
+            own.beginsEventWithin(BURST) && risk != null ? null : burst,
+            Obstacle.LOAD_FELL.when(hasJustFallen(cluster)),
+            risk == null ? Hold.of(Standstill.BACKED_OFF) : null,
+            risk != null && risk.resource() == Resource.CPU ? ofCpu : null);
+    return hold != null || risk == null
+        ? Ruling.without(LoadRule.OVERLOAD, hold)
+        : Ruling.ofRisk(
+            LoadRule.OVERLOAD, rule.decide(cluster.overloadView(), cluster), state.self, risk);
+  }
+
+  /** Why the estimate shows no risk although the node measures an overload, if it does. */
+  private @Nullable Hold holdWithoutRisk(ProjectedCluster cluster) {
+    LoadReport report = cluster.report(state.self);
+    if (!state.isOverloaded(report)) {
+      return null;
+    }
+    return Hold.first(
+        cluster.input().stays(state.self) ? null : Hold.of(Standstill.SELF_LEAVING),
+        Obstacle.UNMOVABLE.when(
+            state.utilisation(report.movable(), report.capacity()) <= state.policy.nodeThreshold()),
+        Obstacle.MOVES_PENDING.when(!cluster.moves().isEmpty()),
+        Hold.of(own.isBackedOff() ? Standstill.BACKED_OFF : Standstill.NOT_YET_CERTAIN));
   }
 
   private OverloadRule<NodeId> overloadRule(ProjectedCluster cluster) {
     return surge.ownsForecast(cluster) ? state.rule.presentOverload() : state.rule.overload();
   }
 
-  /** The moves that even out the load. */
-  Choice shed(MoveConstraints allowed) {
-    View<NodeId> view = allowed.cluster().view();
-    Decision<NodeId> even = state.rule.shed().within(allowed.forBalance()).decide(view);
+  /**
+   * The moves that even out the load.
+   *
+   * @param outer what the planner holds this rule back for, if anything
+   */
+  Ruling shed(MoveConstraints allowed, @Nullable Hold outer) {
+    ProjectedCluster cluster = allowed.cluster();
+    ShedRule<NodeId> rule = state.rule.shed().within(allowed.forBalance());
+    return (outer == null ? shed(cluster, rule) : Ruling.without(LoadRule.SHED, outer))
+        .judgedBy(segment -> rule.explain(cluster.view(), segment));
+  }
+
+  private Ruling shed(ProjectedCluster cluster, ShedRule<NodeId> rule) {
+    View<NodeId> view = cluster.view();
+    Decision<NodeId> even = rule.decide(view);
     if (even.moves().isEmpty()) {
-      return new Choice(Priority.SHED, even, Reason.NONE, Resource.PRESENCE);
+      return Ruling.of(LoadRule.SHED, even, Reason.NONE, Resource.PRESENCE);
     }
     Trigger trigger = Trigger.of(state.policy, view, even);
-    Decision<NodeId> kept = review(allowed.cluster(), even, trigger);
-    return new Choice(
-        Priority.SHED,
-        kept,
-        kept.moves().isEmpty() ? Reason.NONE : Reason.of(state.self, trigger),
-        trigger.resource());
+    Decision<NodeId> kept = review(cluster, even, trigger);
+    Reason reason = kept.moves().isEmpty() ? Reason.NONE : Reason.of(state.self, trigger);
+    return Ruling.of(LoadRule.SHED, kept, reason, trigger.resource());
   }
 
   /** Keeps those moves of the shed rule that are likely to pay. */
@@ -195,10 +225,13 @@ final class LoadDecisions {
     return new Decision<>(over, /* early= */ false, why, List.of(), List.of());
   }
 
-  /** Records the choice of this decision, whose moves start now. */
-  void started(Choice choice, long nowMillis) {
+  /** Takes note of the last ruling with a decision, whose moves start now. */
+  void started(Ruling choice, long nowMillis) {
     Decision<NodeId> decision = choice.decision();
-    if (choice.priority() == Priority.SHED || decision.over()) {
+    if (decision == null) {
+      return;
+    }
+    if (choice.rule() == LoadRule.SHED || decision.over()) {
       state.history.observe(decision.over(), nowMillis);
     }
     if (decision.early() && !decision.moves().isEmpty()) {
@@ -212,7 +245,7 @@ final class LoadDecisions {
         if (evensOut) {
           relapses.attempted(nowMillis);
         }
-        if (!decision.early() && choice.priority() != Priority.SATURATION) {
+        if (!decision.early() && choice.rule().priority != Priority.SATURATION) {
           causes.put(move.segment(), choice.resource());
         }
       } else if (evensOut && move instanceof MoveCopy) {
@@ -247,49 +280,10 @@ final class LoadDecisions {
     return state.rule.overload().risks(cluster.ownCapacity(), cluster.ofNode(state.self));
   }
 
-  /** Every move of a segment, as judged by the rule that currently decides. */
-  List<Explanation<NodeId>> explain(MoveConstraints allowed, Choice choice, int segment) {
-    ProjectedCluster cluster = allowed.cluster();
-    List<Move<NodeId>> planned = choice.decision().moves();
-    List<Explanation<NodeId>> relieving =
-        choice.decision().explanations().stream()
-            .filter(each -> each.move().segment() == segment)
-            .toList();
-    if (choice.priority() == Priority.SATURATION && !relieving.isEmpty()) {
-      return relieving;
-    }
-    if (planned.isEmpty() ? trigger(cluster) != null : choice.priority() != Priority.SHED) {
-      return overloadRule(cluster)
-          .within(allowed)
-          .explain(cluster.overloadView(), cluster, segment)
-          .stream()
-          .map(each -> planned.contains(each.move()) ? each.with(Verdict.TAKEN) : each)
-          .toList();
-    }
-    Verdict dropped =
-        choice.decision().standstill() == Standstill.BACKED_OFF
-            ? Verdict.BACKED_OFF
-            : Verdict.DEFERRED;
-    return state.rule.shed().within(allowed.forBalance()).explain(cluster.view(), segment).stream()
-        .map(
-            each ->
-                (each.verdict() == Verdict.TAKEN || each.verdict() == Verdict.TAKEN_IN_BATCH)
-                        && !planned.contains(each.move())
-                    ? each.with(dropped)
-                    : each)
-        .toList();
-  }
-
-  /** The nearest risk that calls for moves. */
-  private @Nullable OverloadRisk trigger(ProjectedCluster cluster) {
-    boolean mayBeBurst = Math.abs(cluster.reported.nowMillis - safeAtMillis) < BURST.toMillis();
-    // An announced event is no burst, and would begin during the wait.
-    if ((mayBeBurst && !own.beginsEventWithin(BURST)) || hasJustFallen(cluster)) {
-      return null;
-    }
-    List<OverloadRisk> risks =
-        overloadRule(cluster).risks(cluster.ownCapacity(), cluster.ofNode(state.self));
-    for (int moment = mayBeBurst ? 1 : 0; moment < risks.size(); moment++) {
+  /** The nearest risk that calls for moves, from a moment on. */
+  private @Nullable OverloadRisk nearest(
+      ProjectedCluster cluster, List<OverloadRisk> risks, int first) {
+    for (int moment = first; moment < risks.size(); moment++) {
       OverloadRisk risk = risks.get(moment);
       if (risk.triggers(state.policy.confidence())
           && isSignificant(cluster, risk.resource(), moment)) {

@@ -1,7 +1,6 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Decision;
-import io.starling.forecast.shed.Explanation;
 import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.MoveFilter;
 import io.starling.forecast.shed.NodeView;
@@ -17,10 +16,7 @@ import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.LoopLoad;
 import io.starling.node.load.LoadView;
 import io.starling.storage.id.NodeId;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,34 +52,39 @@ final class LoopRelief implements Outlooks<NodeId>, MoveFilter<NodeId> {
     this.ownShare = booked > movable ? movable / booked : 1;
   }
 
-  /** The moves for the busiest loop that has any. */
-  static Optional<LoadDecisions.Choice> choose(BalancerState state, MoveConstraints allowed) {
+  /**
+   * The moves for the busiest loop that has any.
+   *
+   * @param outer what the planner holds this rule back for, if anything
+   */
+  static Ruling choose(BalancerState state, MoveConstraints allowed, @Nullable Hold outer) {
+    Ruling busiest = Ruling.without(LoadRule.LOOP, null);
     for (int loop : state.overloadedLoops(allowed.cluster().report(state.self))) {
-      LoopRelief relief = new LoopRelief(state, allowed, loop);
-      Decision<NodeId> decision = relief.rule().decide(relief.view(), relief);
-      if (!decision.moves().isEmpty()) {
-        return Optional.of(
-            new LoadDecisions.Choice(Priority.OVERLOAD, decision, relief.reason(), Resource.CPU));
+      if (outer != null) {
+        return Ruling.without(LoadRule.LOOP, outer.onLoop(loop));
       }
+      Ruling ruling = new LoopRelief(state, allowed, loop).choose();
+      if (!ruling.chosen().isEmpty()) {
+        return ruling;
+      }
+      busiest = busiest.hasCause() ? busiest : ruling;
     }
-    return Optional.empty();
+    return busiest;
   }
 
-  /** Why nothing leaves a loop, as a clause for operators. */
-  static String obstacle(BalancerState state, MoveConstraints allowed, int loop) {
-    return "only on event loop " + loop + ", " + new LoopRelief(state, allowed, loop).obstacle();
+  private Ruling choose() {
+    Decision<NodeId> decision = rule().decide(view(), this);
+    Ruling ruling =
+        decision.moves().isEmpty()
+            ? Ruling.without(LoadRule.LOOP, hold(decision).onLoop(loop))
+            : Ruling.of(LoadRule.LOOP, decision, reason(), Resource.CPU);
+    return ruling.judgedBy(segment -> rule().explain(view(), this, segment));
   }
 
-  private String obstacle() {
-    if (segments.isEmpty() || 2 * measured().movable() < measured().busy()) {
-      return "whose work mostly does not move with a segment, such as serving a busy connection";
-    }
-    int busiest = Collections.max(segments, Comparator.comparingDouble(this::cores)).segment();
-    return "whose busiest segment cannot move: "
-        + rule().explain(view(), this, busiest).stream()
-            .max(Comparator.comparingDouble(Explanation::gain))
-            .map(best -> best.verdict().text())
-            .orElse("every other node has a copy");
+  private Hold hold(Decision<NodeId> empty) {
+    return segments.isEmpty() || 2 * measured().movable() < measured().busy()
+        ? Obstacle.UNMOVABLE.hold()
+        : Hold.ofOverload(empty);
   }
 
   private Reason reason() {

@@ -3,9 +3,12 @@ package io.starling.node.control.balance;
 import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.Explanation;
 import io.starling.forecast.shed.Move;
+import io.starling.forecast.shed.Verdict;
+import io.starling.forecast.shed.Veto;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The moves of one decision, ranked by {@link Priority} and then by their rule's score. A segment
@@ -14,7 +17,8 @@ import java.util.List;
 final class MovePlan {
   private final List<Candidate> ranked = new ArrayList<>();
   private ProjectedCluster cluster;
-  private LoadDecisions.Choice load = LoadDecisions.Choice.NONE;
+  private final List<Ruling> rulings = new ArrayList<>();
+  private Ruling load = Ruling.without(LoadRule.OVERLOAD, null);
 
   MovePlan(ProjectedCluster cluster) {
     this.cluster = cluster;
@@ -35,29 +39,48 @@ final class MovePlan {
     cluster = cluster.with(accepted);
   }
 
-  void offer(LoadDecisions.Choice choice) {
-    load = trim(choice);
-    offer(Candidate.of(load.priority(), load.decision().explanations(), load.reason(), cluster));
+  /** Records what a rule for load has decided, and appends its moves. */
+  void offer(Ruling offered) {
+    Decision<NodeId> decision = offered.decision();
+    Ruling ruling =
+        decision == null || decision.moves().isEmpty() ? offered : trim(offered, decision);
+    rulings.add(ruling);
+    load = decision == null ? load : ruling;
+    offer(Candidate.of(ruling.rule().priority, ruling.chosen(), ruling.reason(), cluster));
   }
 
   /** Drops the moves that are harmful together with earlier ones of their batch. */
-  private LoadDecisions.Choice trim(LoadDecisions.Choice choice) {
-    Decision<NodeId> all = choice.decision();
+  private Ruling trim(Ruling ruling, Decision<NodeId> all) {
+    Priority priority = ruling.rule().priority;
     List<Explanation<NodeId>> kept = new ArrayList<>();
-    boolean present = choice.priority() != Priority.SHED && !all.early();
+    boolean present = priority != Priority.SHED && !all.early();
     ProjectedCluster after = cluster;
+    Hold first = null;
     for (Explanation<NodeId> each : all.explanations()) {
-      if (!after.loops().fillsLoop(each.move()) && (present || !after.gathers(each.move()))) {
+      List<Candidate> candidate = Candidate.of(priority, List.of(each), ruling.reason(), after);
+      Verdict veto = against(each.move(), candidate.getFirst(), after, present);
+      if (veto == null) {
         kept.add(each);
-        after = after.with(Candidate.of(choice.priority(), List.of(each), choice.reason(), after));
+        after = after.with(candidate);
+      } else if (first == null) {
+        first = Hold.of(new Veto(each.move().segment(), veto));
       }
     }
     List<Move<NodeId>> moves = kept.stream().map(Explanation::move).toList();
-    return new LoadDecisions.Choice(
-        choice.priority(),
+    return ruling.with(
         new Decision<>(all.over(), all.early(), all.standstill(), moves, kept),
-        choice.reason(),
-        choice.resource());
+        kept.isEmpty() ? first : null);
+  }
+
+  private @Nullable Verdict against(
+      Move<NodeId> move, Candidate candidate, ProjectedCluster after, boolean present) {
+    if (after.loops().fillsLoop(move)) {
+      return Verdict.TARGET_LOOP_FULL;
+    }
+    if (!present && after.gathers(move)) {
+      return Verdict.DEFERRED;
+    }
+    return isAvailable(candidate) ? null : Verdict.ALREADY_MOVING;
   }
 
   private boolean isAvailable(Candidate candidate) {
@@ -79,9 +102,22 @@ final class MovePlan {
     return cluster;
   }
 
-  /** The result of the last rule for load that was asked. */
-  LoadDecisions.Choice load() {
+  /** The last ruling that has a decision. */
+  Ruling load() {
     return load;
+  }
+
+  List<Ruling> rulings() {
+    return rulings;
+  }
+
+  DecisionRecord record() {
+    return DecisionRecord.of(rulings, cluster.reported.nowMillis);
+  }
+
+  /** A hold of the further rules for load, once one has chosen moves. */
+  @Nullable Hold ifLoadMoves() {
+    return Obstacle.OUTRANKED.when(movesLoad());
   }
 
   /** Whether it has a move that was chosen for load. */

@@ -1,9 +1,13 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
+import io.starling.forecast.shed.Verdict;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.storage.id.NodeId;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the rules in the order of their {@link Priority}. Each sees the cluster as it will be after
@@ -33,7 +37,7 @@ final class MovePlanner {
   }
 
   /** Advances the rules, and makes the moves of this second pending. */
-  List<Candidate> decide(ProjectedCluster cluster) {
+  MovePlan decide(ProjectedCluster cluster) {
     spreading.observe(cluster, load.observeRisk(cluster));
     capacity.observe(cluster);
     resize.observe(cluster.ownCapacity().cpu(), cluster.reported.nowNanos);
@@ -43,14 +47,7 @@ final class MovePlanner {
     MovePlan plan = plan(cluster);
     start(plan, cluster.reported.nowNanos, cluster.reported.nowMillis);
     reliefs.started(plan.ranked(), cluster);
-    stall.explain(
-        () ->
-            stall.isWaiting(cluster.reported.nowNanos) && !cluster.report(state.self).isSaturated()
-                ? "its load has been erratic, so it waits to see whether the overload lasts"
-                : StallReason.of(state, load, constraints(plan.cluster())),
-        cluster.reported.nowNanos,
-        cluster.reported.nowMillis);
-    return plan.ranked();
+    return plan;
   }
 
   /** Changes nothing. */
@@ -59,46 +56,55 @@ final class MovePlanner {
     MovePlan plan = new MovePlan(cluster);
     plan.offer(spreading.zoneCandidates());
     plan.offer(capacity.candidates());
-    if (resize.isRecent(cluster.reported)) {
-      plan.offer(spreading.fillCandidates());
-      return plan;
+
+    Hold resized = resize.hold(cluster.reported);
+    List<Integer> saturated = saturation.saturatedLoops(cluster);
+    if (saturated.isEmpty()) {
+      plan.offer(Ruling.without(LoadRule.SATURATION, null));
     }
-    for (int loop : saturation.dueLoops(cluster)) {
-      saturation.choose(constraints(plan.cluster()), loop).ifPresent(plan::offer);
+    for (int loop : saturated) {
+      ask(plan, allowed -> saturation.choose(allowed, loop, resized));
     }
-    // The other rules go by averages, which do not show a new hot spot yet.
-    if (saturation.isNew(nowNanos)) {
-      plan.offer(spreading.fillCandidates());
-      return plan;
-    }
-    if (!plan.movesLoad()) {
-      surge.choose(constraints(plan.cluster())).ifPresent(plan::offer);
-    }
-    boolean filled = spreading.isBeingFilled(nowNanos);
-    long nowMillis = cluster.reported.nowMillis;
-    if (!plan.movesLoad()
-        && !reliefs.passesRoles()
-        && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)) {
-      plan.offer(load.relieve(constraints(plan.cluster()), /* cpuWaits= */ filled));
-    }
-    if (filled) {
-      plan.offer(spreading.fillCandidates());
-      return plan;
-    }
-    if (!plan.movesLoad() && stall.needsLastResort(nowNanos)) {
-      plan.offer(new LastResort(state, constraints(plan.cluster())).choose());
-    }
-    if (!plan.movesLoad() && stall.needsLastResort(nowNanos)) {
-      LoopRelief.choose(state, constraints(plan.cluster())).ifPresent(plan::offer);
-    }
+
+    Hold stale = Hold.first(resized, saturation.whileNew(nowNanos));
+    Hold filled = spreading.whileBeingFilled(nowNanos);
+    Hold roles = reliefs.whileRolesPass();
+    Hold settling = reliefs.afterLoadMoved(Reliefs.SETTLING, cluster);
+    Hold patience = Hold.first(stale, filled, stall.untilLastResort(nowNanos));
+    ask(plan, allowed -> surge.choose(allowed, after(plan, stale)));
+    ask(plan, allowed -> load.relieve(allowed, after(plan, stale, roles, settling), filled));
+    ask(plan, allowed -> new LastResort(state, allowed).choose(after(plan, patience)));
+    ask(plan, allowed -> LoopRelief.choose(state, allowed, after(plan, patience)));
     plan.offer(spreading.fillCandidates());
-    if (!plan.movesLoad()
-        && !spreading.isFilling(nowNanos)
-        && !reliefs.passesRoles()
-        && !state.memory.sawReliefWithin(Reliefs.SETTLING, nowMillis)) {
-      plan.offer(load.shed(constraints(plan.cluster())));
-    }
+
+    Hold filling = spreading.whileFilling(nowNanos);
+    Hold relieved = reliefs.afterAnyRelief(cluster.reported.nowMillis);
+    ask(plan, allowed -> load.shed(allowed, after(plan, stale, filled, filling, roles, relieved)));
     return plan;
+  }
+
+  /** Only the first rule for load that finds moves makes any. */
+  private static @Nullable Hold after(MovePlan plan, @Nullable Hold... waits) {
+    return Hold.first(plan.ifLoadMoves(), Hold.first(waits));
+  }
+
+  private void ask(MovePlan plan, Function<MoveConstraints, Ruling> rule) {
+    Ruling ruling = rule.apply(constraints(plan.cluster()));
+    plan.offer(withEndOfHold(ruling, plan.cluster().reported.nowMillis));
+  }
+
+  /** The searches know that a cooldown or the move budget holds, but not until when. */
+  private Ruling withEndOfHold(Ruling ruling, long nowMillis) {
+    Hold hold = ruling.hold();
+    if (hold != null && hold.cause() == Standstill.CHURN_SPENT) {
+      return ruling.with(hold.lasting(state.history.windowLeftMillis(nowMillis)));
+    }
+    if (hold != null && hold.cause() == Verdict.SEGMENT_FROZEN) {
+      Priority priority = ruling.rule().priority;
+      return ruling.with(
+          hold.lasting(state.memory.cooldownLeftMillis(hold.segment(), priority, nowMillis)));
+    }
+    return ruling;
   }
 
   /** A target has refused a move, or it has timed out. */
@@ -111,7 +117,7 @@ final class MovePlanner {
     }
   }
 
-  MoveConstraints constraints(ProjectedCluster cluster) {
+  private MoveConstraints constraints(ProjectedCluster cluster) {
     return new MoveConstraints(
         cluster, state.memory, capacity, spreading.near, surge.isBeginning(), /* relieves= */ true);
   }

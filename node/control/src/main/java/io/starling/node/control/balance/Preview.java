@@ -12,10 +12,12 @@ import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.View;
 import io.starling.forecast.whatif.Timing;
 import io.starling.storage.id.NodeId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** What the balancer would decide now, and why. Valid until the balancer is next called. */
 public final class Preview {
@@ -23,8 +25,14 @@ public final class Preview {
   private final MovePlanner planner;
   private final ProjectedCluster cluster;
   private final MovePlan plan;
+  private final @Nullable Hold suspension;
 
-  Preview(BalancerState state, MovePlanner planner, ProjectedCluster cluster) {
+  Preview(
+      BalancerState state,
+      MovePlanner planner,
+      ProjectedCluster cluster,
+      @Nullable Hold suspension) {
+    this.suspension = suspension;
     this.state = state;
     this.planner = planner;
     this.cluster = cluster;
@@ -36,11 +44,19 @@ public final class Preview {
     return cluster.view();
   }
 
-  /** The moves for load that would start. */
+  /** What each rule for load makes of it. */
+  public DecisionRecord record() {
+    return suspension == null
+        ? plan.record()
+        : DecisionRecord.suspended(suspension, cluster.reported.nowMillis);
+  }
+
+  /** The moves for load that would start, unless balancing is suspended. */
   public Decision<NodeId> decision() {
     List<Explanation<NodeId>> scored =
         plan.ranked().stream().map(Candidate::score).filter(Objects::nonNull).toList();
-    Decision<NodeId> last = plan.load().decision();
+    Decision<NodeId> last =
+        Objects.requireNonNullElse(plan.load().decision(), LoadDecisions.NOT_OVER);
     return scored.isEmpty()
         ? last
         : new Decision<>(
@@ -73,9 +89,18 @@ public final class Preview {
     return node.withLoad(node.load().withAhead(ahead));
   }
 
-  /** Every possible move of one of this node's segments, with its verdict. */
+  /**
+   * Every possible move of one of this node's segments, with the verdict of the rule that moves it.
+   * If none does, that of the most urgent rule that has a cause, or else that of the last.
+   */
   public List<Explanation<NodeId>> explain(int segment) {
-    return planner.load.explain(planner.constraints(cluster), plan.load(), segment);
+    return plan.rulings().stream()
+        .filter(ruling -> ruling.hasCause() || ruling.rule() == LoadRule.SHED)
+        .sorted(Comparator.comparing(ruling -> ruling.chosen(segment).isEmpty()))
+        .map(ruling -> ruling.explain(segment))
+        .filter(moves -> !moves.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /** This node's risk of overload, now and at each horizon. */

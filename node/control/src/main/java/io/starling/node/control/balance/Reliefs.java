@@ -1,5 +1,7 @@
 package io.starling.node.control.balance;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.starling.forecast.shed.Move;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.LoopLoad;
@@ -54,7 +56,7 @@ final class Reliefs {
     if (!step.isEmpty()) {
       // Two small steps in a row may be a whole one.
       lastStepWasSmall =
-          !changedWithin(cluster.reported.gossipNanos(), cluster.reported)
+          leftAfterChange(cluster.reported.gossipNanos(), cluster.reported) <= 0
               && isSmallStep(step, cluster);
       lastChangeNanos = cluster.reported.nowNanos;
     }
@@ -109,27 +111,39 @@ final class Reliefs {
     return relief != null && (isForPresent(relief) || saturated);
   }
 
-  /** Whether a relief has lately moved present load from or to this node. */
-  boolean movedLoadWithin(Duration time, ProjectedCluster cluster) {
+  /** A hold for some time after a relief has moved present load from or to this node. */
+  @Nullable Hold afterLoadMoved(Duration time, ProjectedCluster cluster) {
+    return Obstacle.SETTLING.lasting(
+        Math.max(
+            leftAfterChange(time.toNanos(), cluster.reported),
+            MILLISECONDS.toNanos(millisLeftAfterArrival(time, cluster))));
+  }
+
+  private long millisLeftAfterArrival(Duration time, ProjectedCluster cluster) {
     long nowMillis = cluster.reported.nowMillis;
-    if (changedWithin(time.toNanos(), cluster.reported)) {
-      return true;
-    }
-    if (!memory.sawReliefWithin(time, nowMillis)) {
-      return false;
+    long left = memory.millisLeftAfterRelief(time, nowMillis);
+    if (left <= 0) {
+      return 0;
     }
     List<SegmentLoad> led =
         cluster.input().own().segments().stream().filter(SegmentLoad::primary).toList();
     double mean = led.stream().mapToDouble(each -> each.latest().here()).average().orElse(0);
     return led.stream()
-        .anyMatch(
-            each ->
-                each.latest().here() >= mean / 2
-                    && memory.wasRelievedWithin(each.segment(), time, nowMillis));
+        .filter(each -> each.latest().here() >= mean / 2)
+        .mapToLong(each -> memory.millisLeftAfterRelief(each.segment(), time, nowMillis))
+        .map(each -> Math.min(left, each))
+        .max()
+        .orElse(0);
   }
 
-  boolean passesRoles() {
-    return pending.values().stream().anyMatch(Reliefs::passesRole);
+  /** A hold after any relief of one of this node's segments, from or to any member. */
+  @Nullable Hold afterAnyRelief(long nowMillis) {
+    return Obstacle.SETTLING.lasting(
+        MILLISECONDS.toNanos(memory.millisLeftAfterRelief(SETTLING, nowMillis)));
+  }
+
+  @Nullable Hold whileRolesPass() {
+    return Obstacle.MOVES_PENDING.when(pending.values().stream().anyMatch(Reliefs::passesRole));
   }
 
   /** Whether copies that this node has chosen are on their way. */
@@ -137,15 +151,14 @@ final class Reliefs {
     return pending.values().stream().anyMatch(each -> each.score() != null && !passesRole(each));
   }
 
-  /**
-   * Whether present load moved so lately that its backlog may remain, and reports may not show it.
-   */
-  boolean isTooRecent(ReportedCluster reported) {
-    return changedWithin(
-        lastStepWasSmall ? SMALL_STEP_WAIT_NANOS : reported.gossipNanos(), reported);
+  /** A hold while the backlog of moved load may remain, and reports may not show the move. */
+  @Nullable Hold untilReported(ReportedCluster reported) {
+    return Obstacle.REPORTS_LAG.lasting(
+        leftAfterChange(
+            lastStepWasSmall ? SMALL_STEP_WAIT_NANOS : reported.gossipNanos(), reported));
   }
 
-  private boolean changedWithin(long nanos, ReportedCluster reported) {
-    return lastChangeNanos != null && reported.nowNanos - lastChangeNanos < nanos;
+  private long leftAfterChange(long nanos, ReportedCluster reported) {
+    return lastChangeNanos == null ? 0 : nanos - (reported.nowNanos - lastChangeNanos);
   }
 }

@@ -13,10 +13,10 @@ import io.starling.node.load.SegmentWork;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares the last second's work of a saturated event loop evenly with other nodes.
@@ -68,22 +68,19 @@ final class SaturationRelief {
         cluster.reported.nowNanos);
     if (tracker.hasJustBegun()) {
       reportsLag =
-          reliefs.movedLoadWithin(REPORT_LAG, cluster)
+          reliefs.afterLoadMoved(REPORT_LAG, cluster) != null
               || state.outlook.hasRiseBegunWithin(REPORT_LAG);
     }
   }
 
-  /** Whether a saturation may be beginning, or {@link #choose} may still be waiting for reports. */
-  boolean isNew(long nowNanos) {
-    return tracker.isNew(nowNanos);
+  /** A hold of the other rules, whose averages do not show a new hot spot yet. */
+  @Nullable Hold whileNew(long nowNanos) {
+    return Obstacle.SATURATION_NEW.lasting(tracker.newForNanos(nowNanos));
   }
 
-  /** The saturated loops, unless the effect of the last relief is still unknown. */
-  List<Integer> dueLoops(ProjectedCluster cluster) {
+  List<Integer> saturatedLoops(ProjectedCluster cluster) {
     LoadReport own = cluster.report(state.self);
-    if (!own.isSaturated()
-        || !state.policy.balanceOn().counts(Resource.CPU)
-        || reliefs.isTooRecent(cluster.reported)) {
+    if (!own.isSaturated() || !state.policy.balanceOn().counts(Resource.CPU)) {
       return List.of();
     }
     return IntStream.range(0, own.loops().size())
@@ -95,22 +92,36 @@ final class SaturationRelief {
         .toList();
   }
 
-  Optional<LoadDecisions.Choice> choose(MoveConstraints allowed, int loop) {
+  /**
+   * @param outer what the planner holds this rule back for, if anything
+   */
+  Ruling choose(MoveConstraints allowed, int loop, @Nullable Hold outer) {
     ProjectedCluster cluster = allowed.cluster();
-    boolean lasting = tracker.isLasting();
-    Loop saturated = new Loop(allowed, loop, lasting);
-    if ((reportsLag && !lasting) || (!saturated.concentrated && tracker.hasJustBegun())) {
-      return Optional.empty();
+    Hold hold =
+        Hold.first(
+            outer,
+            reliefs.untilReported(cluster.reported),
+            reportsLag ? Obstacle.REPORTS_LAG.lasting(tracker.untilLastingNanos()) : null);
+    if (hold != null) {
+      return Ruling.without(LoadRule.SATURATION, hold);
     }
-    boolean copies =
-        (tracker.isSteady() || (saturated.needsCopies && !tracker.hasJustBegun()))
-            && !reliefs.movesCopies()
-            && !reliefs.movedLoadWithin(COPY_WAIT, cluster);
-    Decision<NodeId> decision = saturated.view().decide(copies);
+    Loop saturated = new Loop(allowed, loop, tracker.isLasting());
+    if (!saturated.concentrated && tracker.hasJustBegun()) {
+      return Ruling.without(LoadRule.SATURATION, Obstacle.SATURATION_NEW.hold());
+    }
+    Hold ofCopies =
+        Hold.first(
+            Obstacle.MOVES_PENDING.when(reliefs.movesCopies()),
+            reliefs.afterLoadMoved(COPY_WAIT, cluster),
+            Obstacle.COPIES_NOT_DUE.when(
+                !tracker.isSteady() && (!saturated.needsCopies || tracker.hasJustBegun())));
+    Decision<NodeId> decision = saturated.view().decide(/* copies= */ ofCopies == null);
+    if (decision.moves().isEmpty()) {
+      return Ruling.fruitless(LoadRule.SATURATION, decision, ofCopies);
+    }
     // The load may just have left the peers, whose next reports would allow a whole step.
-    if (decision.moves().isEmpty()
-        || (tracker.hasJustBegun() && Reliefs.isSmallStep(decision.moves(), cluster))) {
-      return Optional.empty();
+    if (tracker.hasJustBegun() && Reliefs.isSmallStep(decision.moves(), cluster)) {
+      return Ruling.without(LoadRule.SATURATION, Obstacle.SATURATION_NEW.hold());
     }
     String where =
         ProjectedLoops.hasSeparateLoops(cluster.report(state.self))
@@ -120,8 +131,7 @@ final class SaturationRelief {
         new Reason(
             Reason.Kind.LOAD,
             where + state.self + " is at its CPU limit, and requests are waiting.");
-    return Optional.of(
-        new LoadDecisions.Choice(Priority.SATURATION, decision, reason, Resource.CPU));
+    return Ruling.of(LoadRule.SATURATION, decision, reason, Resource.CPU);
   }
 
   /** One saturated loop, with each node as the loops that would receive its segments. */

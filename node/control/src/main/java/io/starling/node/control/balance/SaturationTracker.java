@@ -80,11 +80,20 @@ final class SaturationTracker {
     return isLasting() && balanceNanos >= LASTING_NANOS;
   }
 
-  /** Whether a saturation may be about to begin, or the peers may not have reported theirs yet. */
-  boolean isNew(long atNanos) {
-    return saturated
-        ? span != null && atNanos - span.firstNanos < LASTING_NANOS
-        : rising && atNanos - nowNanos < LASTING_NANOS;
+  /**
+   * For how much longer a saturation may be about to begin, or the peers may not have reported
+   * theirs. Not positive if neither is so.
+   */
+  long newForNanos(long atNanos) {
+    if (saturated) {
+      return span == null ? 0 : span.firstNanos + LASTING_NANOS - atNanos;
+    }
+    return rising ? nowNanos + LASTING_NANOS - atNanos : 0;
+  }
+
+  /** The time until {@link #isLasting}. */
+  long untilLastingNanos() {
+    return LASTING_NANOS - lastedNanos();
   }
 
   private long lastedNanos() {

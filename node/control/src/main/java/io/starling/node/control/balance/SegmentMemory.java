@@ -81,22 +81,41 @@ final class SegmentMemory {
     return isFrozenUnderOverload(segment, nowMillis) ? reliefs.getOrDefault(segment, 0) : 0;
   }
 
-  /** Whether a relief has lately moved one of this node's segments, from or to any member. */
-  boolean sawReliefWithin(Duration time, long nowMillis) {
-    return relievedAtMillis != null && Math.abs(nowMillis - relievedAtMillis) < time.toMillis();
+  /**
+   * What is left of a time that began when a relief last moved one of this node's segments, from or
+   * to any member. Not positive if it is over.
+   */
+  long millisLeftAfterRelief(Duration time, long nowMillis) {
+    return relievedAtMillis == null ? 0 : time.toMillis() - Math.abs(nowMillis - relievedAtMillis);
   }
 
-  /** Whether a relief has lately moved this segment. */
-  boolean wasRelievedWithin(int segment, Duration time, long nowMillis) {
+  /** The same for a relief of one segment. */
+  long millisLeftAfterRelief(int segment, Duration time, long nowMillis) {
     return reliefs(segment, nowMillis) > 0
-        && pastMovesUnderOverload(segment).isWithin(nowMillis, time.toMillis());
+        ? millisLeft(pastMovesUnderOverload(segment), time.toMillis(), nowMillis)
+        : 0;
+  }
+
+  private static long millisLeft(PastMoves past, long millis, long nowMillis) {
+    return past.times() > 0 ? millis - Math.abs(nowMillis - past.lastMillis()) : 0;
   }
 
   /** Whether even a relief must leave a segment where it is. */
   boolean isFrozenUnderSaturation(int segment, long nowMillis) {
-    long stayMillis = STAY.toMillis() << Math.max(0, reliefs(segment, nowMillis) - 1);
-    return pastMovesUnderOverload(segment)
-        .isWithin(nowMillis, Math.min(cooldownMillis, stayMillis));
+    return pastMovesUnderOverload(segment).isWithin(nowMillis, stayMillis(segment, nowMillis));
+  }
+
+  private long stayMillis(int segment, long nowMillis) {
+    return Math.min(
+        cooldownMillis, STAY.toMillis() << Math.max(0, reliefs(segment, nowMillis) - 1));
+  }
+
+  /** What is left of the cooldown that binds the rules of a priority. */
+  long cooldownLeftMillis(int segment, Priority priority, long nowMillis) {
+    return millisLeft(
+        (priority == Priority.SHED ? moves : bindingMoves).getOrDefault(segment, PastMoves.NONE),
+        priority == Priority.SATURATION ? stayMillis(segment, nowMillis) : cooldownMillis,
+        nowMillis);
   }
 
   /** A segment has moved without regard to its load, so an overload may move it again. */

@@ -53,6 +53,11 @@ final class ShedHistory {
             past.latencyRise());
   }
 
+  /** The time until the move budget is renewed. */
+  long windowLeftMillis(long nowMillis) {
+    return windowEndsMillis - nowMillis;
+  }
+
   /** Starts a new churn window if the last one has ended or the clock was set back. */
   void tick(long nowMillis) {
     if (Math.abs(windowEndsMillis - nowMillis) > windowMillis || nowMillis >= windowEndsMillis) {

@@ -8,6 +8,7 @@ import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class SpreadDecisions {
   /** The roles among the candidates that leave this node because it is far. */
   private SortedMap<Integer, NodeId> nearer = new TreeMap<>();
 
+  private boolean hasSteps;
   private @Nullable Long filledAtNanos;
   private @Nullable Long selfFilledAtNanos;
 
@@ -54,7 +56,8 @@ final class SpreadDecisions {
                 ? cluster::refusalsUnderOverload
                 : segment -> state.memory.refusedFill(segment, reported.nowMillis),
             reported.nowNanos);
-    if (!steps.isEmpty()) {
+    hasSteps = !steps.isEmpty();
+    if (hasSteps) {
       filledAtNanos = reported.nowNanos;
       selfFilledAtNanos = spreading.isFilling(state.self) ? filledAtNanos : selfFilledAtNanos;
     }
@@ -171,19 +174,33 @@ final class SpreadDecisions {
 
   /** Whether a node is being filled, or was so recently that load reports do not show it yet. */
   boolean isFilling(long nowNanos) {
-    Long last = filledAtNanos;
+    return whileFilling(nowNanos) != null;
+  }
+
+  /** A hold for that time. */
+  @Nullable Hold whileFilling(long nowNanos) {
     return spreading.waits()
-        || (last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos());
+        ? Obstacle.FILLING.hold()
+        : untilReported(Obstacle.FILLING, filledAtNanos, nowNanos);
   }
 
   /**
    * The same for this node. Its CPU then looks overloaded by compiling and copying, which pass, and
    * it would give back what it has just received.
    */
-  boolean isBeingFilled(long nowNanos) {
-    Long last = selfFilledAtNanos;
+  @Nullable Hold whileBeingFilled(long nowNanos) {
     return spreading.isPaused(state.self)
-        || (last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos());
+        ? Obstacle.BEING_FILLED.hold()
+        : untilReported(Obstacle.BEING_FILLED, selfFilledAtNanos, nowNanos);
+  }
+
+  /** The end is known only once the fill has had its last step. */
+  private @Nullable Hold untilReported(Obstacle obstacle, @Nullable Long last, long nowNanos) {
+    Hold hold =
+        last == null
+            ? null
+            : obstacle.lasting(last + UnreportedMoves.REPORT_DELAY.toNanos() - nowNanos);
+    return hold != null && hasSteps && Objects.equals(last, filledAtNanos) ? obstacle.hold() : hold;
   }
 
   /** Call it also while balancing is suspended. */

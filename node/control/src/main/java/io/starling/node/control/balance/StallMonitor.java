@@ -2,7 +2,8 @@ package io.starling.node.control.balance;
 
 import io.starling.node.control.balance.Reason.Kind;
 import java.time.Duration;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Notices that this node stays over its threshold without starting a move, and publishes why. */
@@ -11,6 +12,7 @@ final class StallMonitor {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
+  private static final String NO_ROOM = "no other node has spare capacity; add nodes";
 
   private final BalancerState state;
   private boolean overloaded;
@@ -21,6 +23,7 @@ final class StallMonitor {
   private @Nullable Long loggedNanos;
   private String reason = "";
   private String logged = "";
+  private String loggedCause = "";
 
   StallMonitor(BalancerState state) {
     this.state = state;
@@ -54,37 +57,38 @@ final class StallMonitor {
     logged = "";
   }
 
-  boolean needsLastResort(long nowNanos) {
-    return hasLasted(nowNanos - attemptedNanos);
-  }
-
-  /** Whether the overload may still be a burst. */
-  boolean isWaiting(long nowNanos) {
-    return !hasLasted(nowNanos - sinceNanos);
-  }
-
-  /** Under bursty or noisy load, an overload is first given time to pass. */
-  private boolean hasLasted(long nanos) {
+  /** Under bursty or noisy load, an overload is first given more time to pass. */
+  @Nullable Hold untilLastResort(long nowNanos) {
+    Duration patience =
+        state.outlook.isBursty() || state.outlook.isBackedOff() ? LoadDecisions.BURST : PATIENCE;
     return overloaded
-        && nanos
-            >= (state.outlook.isBursty() || state.outlook.isBackedOff()
-                    ? LoadDecisions.BURST
-                    : PATIENCE)
-                .toNanos();
+        ? Obstacle.PATIENCE.lasting(patience.toNanos() - (nowNanos - attemptedNanos))
+        : Obstacle.PATIENCE.hold();
   }
 
-  /** Refreshes the reason of a stall. A new reason is logged, at most once a minute. */
-  void explain(Supplier<String> why, long nowNanos, long nowMillis) {
+  /**
+   * Takes the reason of a stall from a decision. A new cause is logged, at most once a minute.
+   *
+   * @param crowded whether no other node has room
+   */
+  void explain(DecisionRecord decision, BooleanSupplier crowded, long nowNanos, long nowMillis) {
     if (!overloaded
         || nowNanos - sinceNanos < PATIENCE.toNanos()
         || (!reason.isEmpty() && nowNanos - explainedNanos < PATIENCE.toNanos())) {
       return;
     }
-    reason = why.get() + (failing ? " (its last attempt was refused or timed out)" : "");
+    Hold hold = Objects.requireNonNullElse(decision.hold(), Obstacle.MOVES_PENDING.hold());
+    boolean lacksNodes = !decision.outcomes().isEmpty() && crowded.getAsBoolean();
+    reason =
+        lacksNodes && hold.cause() == Obstacle.EVEN
+            ? NO_ROOM
+            : describe(hold.textAt(nowMillis), lacksNodes, failing);
     explainedNanos = nowNanos;
-    if (!reason.equals(logged)
+    String cause = describe(hold.label(), lacksNodes, failing);
+    if ((logged.isEmpty() || !cause.equals(loggedCause))
         && (loggedNanos == null || nowNanos - loggedNanos >= LOG_INTERVAL.toNanos())) {
       logged = reason;
+      loggedCause = cause;
       loggedNanos = nowNanos;
       state.log.decided(
           -1,
@@ -95,6 +99,14 @@ final class StallMonitor {
                   .formatted(state.self, Reason.percent(state.policy.nodeThreshold()), reason)),
           nowMillis);
     }
+  }
+
+  /** Peers reject a report whose reason has more than 255 characters. */
+  static String describe(String hold, boolean lacksNodes, boolean failing) {
+    if (lacksNodes) {
+      return NO_ROOM + " (" + hold + ")";
+    }
+    return failing ? hold + " (its last attempt was refused or timed out)" : hold;
   }
 
   /** Empty unless this node is stalled. */

@@ -16,7 +16,6 @@ import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,61 +188,90 @@ final class SurgeRelief {
   }
 
   private boolean isSteady(ProjectedCluster cluster) {
+    return unsteadyForNanos(cluster) <= 0;
+  }
+
+  private long unsteadyForNanos(ProjectedCluster cluster) {
     long nowNanos = cluster.reported.nowNanos;
     long lagNanos = cluster.reported.gossipNanos();
-    return nowNanos - steadySinceNanos >= lagNanos
-        || nowNanos - waitingSinceNanos >= LAGS_MAX * lagNanos;
+    return Math.min(
+        lagNanos - (nowNanos - steadySinceNanos),
+        LAGS_MAX * lagNanos - (nowNanos - waitingSinceNanos));
   }
 
   /** A present overload goes first. A move would add to it, as to a surge that has just begun. */
-  private boolean isDue(ProjectedCluster cluster) {
-    return expected
-        && isSteady(cluster)
-        && !state.needsRelief(cluster.report(state.self))
-        && !state.outlook.hasRiseBegunWithin(PRICE_LAG)
-        && !reliefs.movedLoadWithin(LEVEL_LAG, cluster);
+  private @Nullable Hold hold(ProjectedCluster cluster) {
+    return Hold.first(
+        Obstacle.OVERLOAD_FIRST.when(state.needsRelief(cluster.report(state.self))),
+        Obstacle.RISE_BEGUN.when(state.outlook.hasRiseBegunWithin(PRICE_LAG)),
+        reliefs.afterLoadMoved(LEVEL_LAG, cluster),
+        Obstacle.FORECAST_UNSTEADY.lasting(unsteadyForNanos(cluster)));
   }
 
-  /** The moves for the nearest surge that has any. */
-  Optional<LoadDecisions.Choice> choose(MoveConstraints allowed) {
+  /**
+   * The moves for the nearest surge that has any.
+   *
+   * @param outer what the planner holds this rule back for, if anything
+   */
+  Ruling choose(MoveConstraints allowed, @Nullable Hold outer) {
     ProjectedCluster cluster = allowed.cluster();
-    if (!isDue(cluster)) {
-      return Optional.empty();
+    Hold hold = expected ? Hold.first(outer, hold(cluster)) : null;
+    Ruling nearest = Ruling.without(LoadRule.SURGE, hold);
+    if (!expected || hold != null) {
+      return nearest;
     }
     List<OverloadRisk> risks = risks(cluster);
     for (int moment = 1; moment < risks.size(); moment++) {
       if (isSurge(cluster, risks, moment)) {
-        boolean copies =
-            needsCopies
-                && !isBeginning()
-                && beginsBy(cluster, moment, momentOfCopies(cluster, moment))
-                && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)
-                && !isAnyReliefRecent(cluster);
-        Decision<NodeId> even = share(allowed, moment, copies);
-        Decision<NodeId> early =
-            new Decision<>(
-                /* over= */ false,
-                /* early= */ true,
-                even.standstill(),
-                even.moves(),
-                even.explanations());
-        Decision<NodeId> harmless =
-            state
-                .rule
-                .overload()
-                .review(cluster.overloadView(), cluster, early, /* optional= */ false);
-        if (!harmless.moves().isEmpty()) {
-          OverloadRisk risk = risks.get(moment);
-          Reason reason =
-              triggers(risk)
-                  ? Reason.of(state.self, risk)
-                  : Reason.ofSurge(state.self, utilisation(cluster, moment), risk.horizon());
-          return Optional.of(
-              new LoadDecisions.Choice(Priority.SATURATION, harmless, reason, Resource.CPU));
+        Ruling ruling = choose(allowed, moment, risks.get(moment));
+        if (!ruling.chosen().isEmpty()) {
+          return ruling;
         }
+        nearest = nearest.hasCause() ? nearest : ruling;
       }
     }
-    return Optional.empty();
+    return nearest;
+  }
+
+  private Ruling choose(MoveConstraints allowed, int moment, OverloadRisk risk) {
+    ProjectedCluster cluster = allowed.cluster();
+    Hold ofCopies = holdOfCopies(cluster, moment);
+    Decision<NodeId> even = share(allowed, moment, /* copies= */ ofCopies == null);
+    if (even.moves().isEmpty()) {
+      return Ruling.fruitless(LoadRule.SURGE, even, ofCopies);
+    }
+    Decision<NodeId> early =
+        new Decision<>(
+            /* over= */ false,
+            /* early= */ true,
+            even.standstill(),
+            even.moves(),
+            even.explanations());
+    Decision<NodeId> harmless =
+        state.rule.overload().review(cluster.overloadView(), cluster, early, /* optional= */ false);
+    if (harmless.moves().isEmpty()) {
+      return Ruling.without(LoadRule.SURGE, Hold.of(harmless));
+    }
+    Reason reason =
+        triggers(risk)
+            ? Reason.of(state.self, risk)
+            : Reason.ofSurge(state.self, utilisation(cluster, moment), risk.horizon());
+    return Ruling.of(LoadRule.SURGE, harmless, reason, Resource.CPU);
+  }
+
+  private @Nullable Hold holdOfCopies(ProjectedCluster cluster, int moment) {
+    // A node that has just become saturated is passing load to nodes that a copy would slow.
+    long reliefNanos =
+        saturationNanos == null
+            ? 0
+            : RELIEF_TIME.toNanos() - (cluster.reported.nowNanos - saturationNanos);
+    return Hold.first(
+        Obstacle.COPIES_NOT_DUE.when(
+            !needsCopies
+                || isBeginning()
+                || !beginsBy(cluster, moment, momentOfCopies(cluster, moment))),
+        reliefs.afterLoadMoved(Reliefs.SETTLING, cluster),
+        Obstacle.COPIES_NOT_DUE.lasting(reliefNanos));
   }
 
   /** A step of all nodes that expect as much. When none is left, a single move. */
@@ -262,12 +290,6 @@ final class SurgeRelief {
   /** The overload rule leaves such a forecast alone, so even a small gain is worth a role. */
   private boolean isJustOver(double utilisation) {
     return utilisation > state.policy.nodeThreshold() && utilisation <= 1;
-  }
-
-  /** A node that has just become saturated is passing load to nodes that a copy would slow. */
-  private boolean isAnyReliefRecent(ProjectedCluster cluster) {
-    return saturationNanos != null
-        && cluster.reported.nowNanos - saturationNanos < RELIEF_TIME.toNanos();
   }
 
   /**

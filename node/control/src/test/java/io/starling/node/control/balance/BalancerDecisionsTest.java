@@ -343,15 +343,17 @@ class BalancerDecisionsTest extends BalancerFixture {
   void saysWhyThePlanOfTheRuleIsNotCarriedOut() {
     World world = three(96, 0);
     decide(world);
-    assertEquals("", balancer.standstill(nowMillis * 1_000_000));
+    assertEquals("", balancer.latestDecision().standstill());
     world.nodes.add(id(4));
     decide(world);
     assertTrue(
         balancer
-            .standstill(nowMillis * 1_000_000)
+            .latestDecision()
+            .standstill()
             .startsWith("load balancing waits until an underfilled node"));
     balancer.pause(true, nowMillis);
-    assertEquals("moves are paused", balancer.standstill(nowMillis * 1_000_000));
+    decide(world);
+    assertEquals("moves are paused", balancer.latestDecision().standstill());
   }
 
   @Test

@@ -19,14 +19,22 @@ import java.util.TreeMap;
 /** Drives the balancer of node 1 second by second. */
 abstract class BalancerFixture {
   final List<String> said = new ArrayList<>();
-  final Balancer balancer =
-      new Balancer(
-          id(1),
-          SpreadSettings.of(3),
-          Policy.of(Strategy.AGGRESSIVE),
-          List.of(Duration.ofHours(1)),
-          (to, message) -> said.add(to.low() + ": " + message));
+  final Balancer balancer;
   long nowMillis = 1_000_000;
+
+  BalancerFixture() {
+    this(Strategy.AGGRESSIVE);
+  }
+
+  BalancerFixture(Strategy strategy) {
+    balancer =
+        new Balancer(
+            id(1),
+            SpreadSettings.of(3),
+            Policy.of(strategy),
+            List.of(Duration.ofHours(1)),
+            (to, message) -> said.add(to.low() + ": " + message));
+  }
 
   void decide(World world) {
     nowMillis += 1000;

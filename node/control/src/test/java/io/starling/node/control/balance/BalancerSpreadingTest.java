@@ -224,7 +224,7 @@ class BalancerSpreadingTest extends BalancerFixture {
     }
     decide(world, 60);
     assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
-    assertTrue(balancer.standstill(nowMillis * 1_000_000).contains("fewer nodes"));
+    assertTrue(balancer.latestDecision().standstill().contains("fewer nodes"));
   }
 
   @Test

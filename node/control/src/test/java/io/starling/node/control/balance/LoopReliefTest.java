@@ -103,7 +103,7 @@ final class LoopReliefTest extends BalancerFixture {
     concentrate(1, 1, 1);
     assertEquals(0, moves(120));
     assertEquals(
-        "only on event loop 0, whose busiest segment cannot move: the move would overload the target",
+        "on event loop 0, the best move of segment 0 is ruled out: the move would overload the target",
         balancer.stallWarning());
   }
 

@@ -197,7 +197,7 @@ class OverloadReliefTest extends BalancerFixture {
     run(119);
     assertEquals(SEGMENTS / 3, ledBy(1).size());
     assertTrue(
-        balancer.report().stall().endsWith(Verdict.SEGMENT_FROZEN.text()),
+        balancer.report().stall().endsWith(Verdict.SEGMENT_FROZEN.text() + " (until 00:18:40 UTC)"),
         balancer.report().stall());
     assertRelievedWithin(1);
   }

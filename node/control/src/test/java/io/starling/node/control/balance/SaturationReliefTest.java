@@ -155,7 +155,10 @@ class SaturationReliefTest extends BalancerFixture {
     world.saturated.addAll(world.nodes);
     decide(world, 15);
     assertEquals(Set.of(), leaving());
-    assertEquals("no other node has spare capacity; add nodes", balancer.stallWarning());
+    assertEquals(
+        "no other node has spare capacity; add nodes (the best move of segment 0 is ruled out: "
+            + "the target is at least as busy, or over its own threshold)",
+        balancer.stallWarning());
   }
 
   @Test

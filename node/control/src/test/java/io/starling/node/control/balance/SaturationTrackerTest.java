@@ -44,18 +44,18 @@ final class SaturationTrackerTest {
   @Test
   void aJumpOfTheWorkBeginsAgainButDoesNotHoldBackTheOtherRulesAgain() {
     assertEquals("-y---y--", answers(".ssssSSS", SaturationTracker::hasJustBegun));
-    assertEquals("-yyy----", answers(".ssssSSS", tracker -> tracker.isNew(nowNanos)));
+    assertEquals("-yyy----", answers(".ssssSSS", tracker -> tracker.newForNanos(nowNanos) > 0));
   }
 
   @Test
   void aRiseToNearlyFullIsNewForOneMeasure() {
-    assertEquals("--y--", answers("..nn.", tracker -> tracker.isNew(nowNanos)));
+    assertEquals("--y--", answers("..nn.", tracker -> tracker.newForNanos(nowNanos) > 0));
   }
 
   @Test
   void nothingStaysNewWhileMovesArePaused() {
-    assertEquals("-yyy-", answers(".s___", tracker -> tracker.isNew(nowNanos)));
-    assertEquals("-yyy-", answers(".n___", tracker -> tracker.isNew(nowNanos)));
+    assertEquals("-yyy-", answers(".s___", tracker -> tracker.newForNanos(nowNanos) > 0));
+    assertEquals("-yyy-", answers(".n___", tracker -> tracker.newForNanos(nowNanos) > 0));
   }
 
   @Test
