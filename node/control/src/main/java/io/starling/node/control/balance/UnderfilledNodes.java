@@ -2,8 +2,11 @@ package io.starling.node.control.balance;
 
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * FILLING -> RESTING: busier than the others a minute after it first was (it gets nothing while it
  *                     is), no progress for minutes, or filled
  * FILLING -> (any):   there was nothing to move to it
+ * FILLING -> FILLING: after it has ailed or been away, whatever its load, if its share is small
  * RESTING -> (any):   after five minutes, or when it ails
  * </pre>
  */
@@ -34,9 +38,13 @@ final class UnderfilledNodes {
 
   private static final Duration STANDSTILL_MAX = Duration.ofMinutes(3);
   private static final Duration REST = Duration.ofMinutes(5);
+  private static final int INTERRUPTED_MAX = 1024;
 
   private final TreeMap<NodeId, Filling> filling = new TreeMap<>();
   private final TreeMap<NodeId, Long> restsUntilNanos = new TreeMap<>();
+
+  /** A new process with part of its copies looks too busy for a fill to begin. Oldest first. */
+  private final SequencedSet<NodeId> interrupted = new LinkedHashSet<>();
 
   /**
    * What a node has.
@@ -65,14 +73,17 @@ final class UnderfilledNodes {
   /** Takes what all nodes have now; answers which of them are to be filled now. */
   SortedSet<NodeId> observe(Map<NodeId, Share> shares, long nowNanos) {
     double mean = shares.values().stream().mapToDouble(Share::utilisation).average().orElse(0);
-    filling.keySet().retainAll(shares.keySet());
+    List.copyOf(filling.keySet()).stream()
+        .filter(node -> !shares.containsKey(node))
+        .forEach(this::interrupt);
     restsUntilNanos.values().removeIf(until -> nowNanos - until >= 0);
     shares.forEach(
         (node, share) -> {
           Filling before = filling.get(node);
           if (before != null) {
             goOn(node, before, share, mean, nowNanos);
-          } else if (isUnderfilled(share, mean) && !restsUntilNanos.containsKey(node)) {
+          } else if ((interrupted.remove(node) && share.isSmall())
+              || (isUnderfilled(share, mean) && !restsUntilNanos.containsKey(node))) {
             filling.put(node, new Filling(share, false, nowNanos, null));
           }
         });
@@ -108,8 +119,16 @@ final class UnderfilledNodes {
 
   /** A node that gives up its share for its health gets it back as soon as it has recovered. */
   void ails(NodeId node) {
-    filling.remove(node);
+    interrupt(node);
     restsUntilNanos.remove(node);
+  }
+
+  private void interrupt(NodeId node) {
+    if (filling.remove(node) != null
+        && interrupted.add(node)
+        && interrupted.size() > INTERRUPTED_MAX) {
+      interrupted.removeFirst();
+    }
   }
 
   /** A fill gives a far node no roles, so it must not rest once it is near. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveKind;
@@ -234,5 +235,36 @@ class BalancerSpreadingTest extends BalancerFixture {
     balancer.pause(true, nowMillis);
     decide(world, (int) Duration.ofMinutes(1).toSeconds());
     assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+  }
+
+  @Test
+  void aFillResumesAfterTheNewNodeHasAiled() {
+    assertFillResumesAfter(NodeLifecycle.YIELDS);
+  }
+
+  @Test
+  void aFillResumesAfterTheNewNodeHasStopped() {
+    assertFillResumesAfter(NodeLifecycle.STOPS);
+  }
+
+  /** Node 4 returns with one role, which keeps it as busy as the others are. */
+  private void assertFillResumesAfter(NodeLifecycle interruption) {
+    World busy = three(48, 0.1);
+    decide(busy, 15);
+    busy.nodes.add(id(4));
+    decide(busy);
+    pending(busy, MoveKind.SPREAD).entrySet().stream()
+        .limit(2)
+        .forEach(step -> comesTrue(busy, step.getKey(), step.getValue()));
+    busy.leaves.put(id(4), interruption);
+    balancer.pause(true, nowMillis);
+    balancer.pause(false, nowMillis);
+    decide(busy, 20);
+    assertEquals(0, pending(busy, MoveKind.SPREAD).size());
+
+    busy.place(1, 9, 1.4, 4, 2, 3, 4);
+    busy.leaves.clear();
+    decide(busy, 3);
+    assertTrue(pending(busy, MoveKind.SPREAD).size() >= 4);
   }
 }
