@@ -35,7 +35,6 @@ public final class LoadedCluster {
   /** Of the bandwidth: copies give way to clients, but come to an end. */
   private static final double BANDWIDTH_SHARE_MIN = 0.05;
 
-  private static final int SETTLING_SECONDS = 7200;
   private static final int PERIOD_SECONDS = 300;
   private static final int DAY_SECONDS = 86_400;
 
@@ -92,7 +91,6 @@ public final class LoadedCluster {
       copy.cluster.adopt(segment.configuration);
       copy.cluster.segments().get(segment.number).setSteadyLoad(segment.minuteCores);
     }
-    cluster.nodes().forEach(node -> copy.cluster.node(node.id).hasShed = node.hasShed);
     return copy;
   }
 
@@ -135,8 +133,7 @@ public final class LoadedCluster {
       }
       segment.setSteadyLoad(sum * PERIOD_SECONDS / DAY_SECONDS);
     }
-    new BalanceRun(cluster, policy, ages, conduct(List.of()), seed)
-        .run(from - SETTLING_SECONDS, from, second -> {});
+    EvenPlacement.apply(cluster);
   }
 
   private void step(Workload workload, Traffic traffic, int second) {
