@@ -73,8 +73,7 @@
 
     <!-- Later releases depend on org.safere, which is missing on Maven Central. -->
     <errorprone.version>2.50.0</errorprone.version>
-    <!-- 1.37.0 fails inside Spotless on package-info.java. -->
-    <google-java-format.version>1.36.1</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <nullaway.version>0.14.3</nullaway.version>
 
     <forbiddenapis.version>3.11</forbiddenapis.version>
@@ -86,7 +85,7 @@
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
     <protobuf-maven-plugin.version>5.1.8</protobuf-maven-plugin.version>
-    <spotless.version>3.11.0</spotless.version>
+    <spotless.version>3.12.0</spotless.version>
 
     <!-- Matters of taste that this code answers otherwise: records of bytes, nested names, Javadoc of one @return. -->
     <errorprone.records>-Xep:ArrayRecordComponent:OFF -Xep:AvoidCommonTypeNames:OFF</errorprone.records>

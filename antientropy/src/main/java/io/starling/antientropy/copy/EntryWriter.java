@@ -165,10 +165,9 @@ final class EntryWriter {
   void replace(List<KeyedEntry> together, List<Key> forgotten) {
     Map<Key, KeyedEntry> byKey = new LinkedHashMap<>();
     together.forEach(each -> byKey.put(each.key(), each));
-    forgotten.forEach(
-        key ->
-            byKey.putIfAbsent(
-                key, new KeyedEntry(key, Entry.tombstone(Version.ZERO, EntryHeader.BATCH))));
+    forgotten.forEach(key ->
+        byKey.putIfAbsent(
+            key, new KeyedEntry(key, Entry.tombstone(Version.ZERO, EntryHeader.BATCH))));
     List<KeyedEntry> all = List.copyOf(byKey.values());
     putWhateverIsHeld(all);
     removeForgotten(all);

@@ -131,12 +131,11 @@ final class SyncSource {
       batchesSent.clear();
     }
     marker = source.marker().get();
-    listed.forEach(
-        (leaf, entries) -> {
-          steps.add(new Mark(new FrameItem.LeafBegun(leaf, marker)));
-          steps.addAll(entries);
-          steps.add(new Mark(new FrameItem.LeafEnded(leaf)));
-        });
+    listed.forEach((leaf, entries) -> {
+      steps.add(new Mark(new FrameItem.LeafBegun(leaf, marker)));
+      steps.addAll(entries);
+      steps.add(new Mark(new FrameItem.LeafEnded(leaf)));
+    });
   }
 
   private @Nullable Entry read(Listed listed) throws SyncException {

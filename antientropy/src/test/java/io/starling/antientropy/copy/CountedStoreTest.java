@@ -24,10 +24,9 @@ final class CountedStoreTest {
     assertTrue(CountedStore.of(withScan(() -> {})).isEmpty(), "the scan passed over an entry");
     assertTrue(
         CountedStore.of(
-                withScan(
-                    () -> {
-                      throw new DamagedEntryException(KEY);
-                    }))
+                withScan(() -> {
+                  throw new DamagedEntryException(KEY);
+                }))
             .isEmpty());
   }
 

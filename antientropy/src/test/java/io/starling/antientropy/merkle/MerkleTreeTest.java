@@ -117,11 +117,10 @@ class MerkleTreeTest {
 
   private static Map<Integer, Map<Key, EntryHeader>> byLeaf(Map<Key, EntryHeader> content) {
     Map<Integer, Map<Key, EntryHeader>> leaves = new TreeMap<>();
-    content.forEach(
-        (key, header) ->
-            leaves
-                .computeIfAbsent(ScanOrder.leafOf(key.placementHash()), leaf -> new TreeMap<>())
-                .put(key, header));
+    content.forEach((key, header) ->
+        leaves
+            .computeIfAbsent(ScanOrder.leafOf(key.placementHash()), leaf -> new TreeMap<>())
+            .put(key, header));
     return leaves;
   }
 

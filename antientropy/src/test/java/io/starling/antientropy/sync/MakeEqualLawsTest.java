@@ -180,12 +180,11 @@ class MakeEqualLawsTest {
 
     /** A pending batch is in the other copy as a whole or not at all. */
     void checkBatches() {
-      pending.forEach(
-          (version, entries) -> {
-            boolean some = entries.stream().anyMatch(each -> holds(each, version, true));
-            boolean all = entries.stream().allMatch(each -> holds(each, version, false));
-            assertTrue(!some || all, () -> "half of the batch " + version);
-          });
+      pending.forEach((version, entries) -> {
+        boolean some = entries.stream().anyMatch(each -> holds(each, version, true));
+        boolean all = entries.stream().allMatch(each -> holds(each, version, false));
+        assertTrue(!some || all, () -> "half of the batch " + version);
+      });
     }
 
     /** The last write of each key that arrived, or a newer entry, stays: it may be acknowledged. */

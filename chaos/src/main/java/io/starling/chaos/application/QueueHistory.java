@@ -143,13 +143,12 @@ final class QueueHistory {
   private NavigableMap<Long, Take> lastTakenByPushTime(Map<String, Take> byJob) {
     BinaryOperator<Take> later = BinaryOperator.maxBy(Comparator.comparingLong(Take::sentNanos));
     NavigableMap<Long, Take> lastTaken = new TreeMap<>();
-    jobs.forEach(
-        (name, job) -> {
-          Take take = byJob.get(name);
-          if (take != null && job.push().isApplied()) {
-            lastTaken.merge(job.push().endedNanos(), take, later);
-          }
-        });
+    jobs.forEach((name, job) -> {
+      Take take = byJob.get(name);
+      if (take != null && job.push().isApplied()) {
+        lastTaken.merge(job.push().endedNanos(), take, later);
+      }
+    });
     Take last = null;
     for (Map.Entry<Long, Take> entry : lastTaken.entrySet()) {
       last = last == null ? entry.getValue() : later.apply(last, entry.getValue());

@@ -78,13 +78,12 @@ class CommandNamesTest {
 
   private static Stream<JavaCodeUnit> readersOfNames() {
     return Stream.of("name", "ownName")
-        .flatMap(
-            accessor ->
-                ModuleArrowsTest.PRODUCTION
-                    .get(Command.class)
-                    .getMethod(accessor)
-                    .getAccessesToSelf()
-                    .stream())
+        .flatMap(accessor ->
+            ModuleArrowsTest.PRODUCTION
+                .get(Command.class)
+                .getMethod(accessor)
+                .getAccessesToSelf()
+                .stream())
         .map(JavaAccess::getOrigin)
         .filter(method -> method.getOwner().getPackageName().startsWith("io.starling.node"))
         .filter(method -> !method.getOwner().getPackageName().contains(".importing"))

@@ -72,14 +72,13 @@ class ReplicationBoundariesTest {
     Map<String, Set<String>> reachable = new TreeMap<>();
     uses.keySet().forEach(name -> reachable.put(name, reachableFrom(name, uses)));
     Set<Set<String>> cycles = new HashSet<>();
-    reachable.forEach(
-        (name, others) -> {
-          Set<String> cycle = new TreeSet<>(others);
-          cycle.removeIf(other -> !reachable.get(other).contains(name));
-          if (cycle.size() > 1) {
-            cycles.add(cycle);
-          }
-        });
+    reachable.forEach((name, others) -> {
+      Set<String> cycle = new TreeSet<>(others);
+      cycle.removeIf(other -> !reachable.get(other).contains(name));
+      if (cycle.size() > 1) {
+        cycles.add(cycle);
+      }
+    });
 
     assertEquals(Set.of(ROLE_CYCLE, STATE_CYCLE), cycles);
   }

@@ -65,9 +65,8 @@ final class CommandLineFacts {
     Pattern.compile("(?m)^(?:# *)?([a-z-]+) *= *([^\\s#]*)")
         .matcher(settings.toString())
         .results()
-        .forEach(
-            setting ->
-                facts.add(("setting " + setting.group(1) + " = " + setting.group(2)).strip()));
+        .forEach(setting ->
+            facts.add(("setting " + setting.group(1) + " = " + setting.group(2)).strip()));
     return facts;
   }
 

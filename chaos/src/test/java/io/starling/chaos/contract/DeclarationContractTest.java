@@ -40,13 +40,12 @@ class DeclarationContractTest {
             .filter(type -> !ProtocolMessageEnum.class.isAssignableFrom(type))
             .map(TypeFacts::names)
             .toList();
-    return Release.forEach(
-        release ->
-            release.assertKept(
-                "names",
-                line ->
-                    declared.stream()
-                        .anyMatch(names -> names.containsAll(List.of(line.split(" ", -1))))));
+    return Release.forEach(release ->
+        release.assertKept(
+            "names",
+            line ->
+                declared.stream()
+                    .anyMatch(names -> names.containsAll(List.of(line.split(" ", -1))))));
   }
 
   @TestFactory

@@ -30,20 +30,19 @@ class NodeContractTest {
 
   @TestFactory
   List<DynamicTest> opensAStoppedDirectoryAndKeepsEveryInterface() throws IOException {
-    return forEach(
-        release -> {
-          try (ContractNode node = new ContractNode(release.unpack("stopped", scratch))) {
-            assertRestored(release, node);
-            assertAll(
-                () -> assertKeepsTheBackupFormat(release, node),
-                () -> awaitKept(release, "routes", node, () -> AdminFacts.routes(node)),
-                () -> awaitKept(release, "redis-names", node, () -> RedisFacts.names(node)),
-                () -> release.assertKept("exit-codes", CommandLineFacts.exitCodes(node)),
-                () -> assertReplies(release.read("redis-plain-port"), node.port),
-                () -> assertReplies(release.read("redis-cluster-port"), node.clusterPort),
-                () -> assertAnswersPeers(release, node));
-          }
-        });
+    return forEach(release -> {
+      try (ContractNode node = new ContractNode(release.unpack("stopped", scratch))) {
+        assertRestored(release, node);
+        assertAll(
+            () -> assertKeepsTheBackupFormat(release, node),
+            () -> awaitKept(release, "routes", node, () -> AdminFacts.routes(node)),
+            () -> awaitKept(release, "redis-names", node, () -> RedisFacts.names(node)),
+            () -> release.assertKept("exit-codes", CommandLineFacts.exitCodes(node)),
+            () -> assertReplies(release.read("redis-plain-port"), node.port),
+            () -> assertReplies(release.read("redis-cluster-port"), node.clusterPort),
+            () -> assertAnswersPeers(release, node));
+      }
+    });
   }
 
   @TestFactory
@@ -70,29 +69,28 @@ class NodeContractTest {
 
   @TestFactory
   List<DynamicTest> restartsADrainingClusterAndKeepsEveryMetric() throws IOException {
-    return forEach(
-        release -> {
-          try (ContractNode first = new ContractNode(release.unpack("member-1", scratch));
-              ContractNode second =
-                  new ContractNode(release.unpack("member-2", scratch), first.asSeed());
-              ContractNode draining =
-                  new ContractNode(release.unpack("draining", scratch), first.asSeed())) {
-            first.awaitReady();
-            second.awaitReady();
-            draining.await(
-                "the drain to resume", () -> draining.ownStatus().get("health").equals("DRAINING"));
-            release.assertServedBy(first);
-            first.await("equal copies", () -> CommandLineFacts.run("verify ADMIN", first) == 0);
-            awaitKept(
-                release,
-                "metrics",
-                first,
-                () ->
-                    Stream.of(AdminFacts.metrics(first), AdminFacts.metrics(second))
-                        .flatMap(Set::stream)
-                        .toList());
-          }
-        });
+    return forEach(release -> {
+      try (ContractNode first = new ContractNode(release.unpack("member-1", scratch));
+          ContractNode second =
+              new ContractNode(release.unpack("member-2", scratch), first.asSeed());
+          ContractNode draining =
+              new ContractNode(release.unpack("draining", scratch), first.asSeed())) {
+        first.awaitReady();
+        second.awaitReady();
+        draining.await(
+            "the drain to resume", () -> draining.ownStatus().get("health").equals("DRAINING"));
+        release.assertServedBy(first);
+        first.await("equal copies", () -> CommandLineFacts.run("verify ADMIN", first) == 0);
+        awaitKept(
+            release,
+            "metrics",
+            first,
+            () ->
+                Stream.of(AdminFacts.metrics(first), AdminFacts.metrics(second))
+                    .flatMap(Set::stream)
+                    .toList());
+      }
+    });
   }
 
   @TestFactory

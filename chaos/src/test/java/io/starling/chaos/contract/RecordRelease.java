@@ -58,10 +58,9 @@ public final class RecordRelease {
     release.write(
         "names",
         TypeFacts.serverClasses().stream()
-            .filter(
-                type ->
-                    VISIBLE_NAMES.matcher(type.getName()).matches()
-                        && !type.getName().contains(".wire."))
+            .filter(type ->
+                VISIBLE_NAMES.matcher(type.getName()).matches()
+                    && !type.getName().contains(".wire."))
             .map(type -> String.join(" ", TypeFacts.names(type)))
             .filter(names -> !names.isEmpty())
             .sorted()

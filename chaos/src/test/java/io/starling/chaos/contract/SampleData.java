@@ -143,9 +143,9 @@ final class SampleData {
             "FUNCTION",
             "LOAD",
             """
-        #!lua name=stored
-        redis.register_function('length', function(keys) return redis.call('LLEN', keys[1]) end)
-        """));
+            #!lua name=stored
+            redis.register_function('length', function(keys) return redis.call('LLEN', keys[1]) end)
+            """));
   }
 
   private static void databases(RespConnection redis) throws IOException {

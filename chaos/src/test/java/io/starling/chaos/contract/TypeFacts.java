@@ -34,11 +34,10 @@ final class TypeFacts {
     for (Class<?> type : classes("forecast")) {
       if (isExported(type)) {
         members(type)
-            .forEach(
-                member ->
-                    facts.add(
-                        (type.getName() + " " + member)
-                            .replaceAll("io\\.starling\\.forecast\\.|java\\.lang\\.", "")));
+            .forEach(member ->
+                facts.add(
+                    (type.getName() + " " + member)
+                        .replaceAll("io\\.starling\\.forecast\\.|java\\.lang\\.", "")));
       }
     }
     return facts;
@@ -67,19 +66,17 @@ final class TypeFacts {
         .filter(constructor -> isVisible(constructor.getModifiers()))
         .forEach(constructor -> members.add("new" + signature(constructor)));
     Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()))
-        .filter(
-            method ->
-                isVisible(method.getModifiers())
-                    && method.getDeclaringClass().getName().startsWith("io.starling.")
-                    && !method.getName().matches("equals|hashCode|toString"))
-        .forEach(
-            method ->
-                members.add(
-                    (Modifier.isStatic(method.getModifiers()) ? "static " : "")
-                        + method.getName()
-                        + signature(method)
-                        + ": "
-                        + method.getGenericReturnType().getTypeName()));
+        .filter(method ->
+            isVisible(method.getModifiers())
+                && method.getDeclaringClass().getName().startsWith("io.starling.")
+                && !method.getName().matches("equals|hashCode|toString"))
+        .forEach(method ->
+            members.add(
+                (Modifier.isStatic(method.getModifiers()) ? "static " : "")
+                    + method.getName()
+                    + signature(method)
+                    + ": "
+                    + method.getGenericReturnType().getTypeName()));
     return members;
   }
 

@@ -11,11 +11,10 @@ public final class PeerMessageSamples {
   /** One line per sample: the name of its codec, a space, and its bytes in hexadecimal. */
   public static List<String> all() {
     return PeerMessageSeeds.all().stream()
-        .map(
-            seed ->
-                PeerMessageFuzz.decoderOf(seed)
-                    + " "
-                    + HexFormat.of().formatHex(PeerMessageFuzz.messageOf(seed)))
+        .map(seed ->
+            PeerMessageFuzz.decoderOf(seed)
+                + " "
+                + HexFormat.of().formatHex(PeerMessageFuzz.messageOf(seed)))
         .distinct()
         .toList();
   }

@@ -43,10 +43,9 @@ final class TransactionSeeds {
             .build();
     return Stream.concat(
             steps()
-                .map(
-                    step ->
-                        PeerMessageFuzz.input(
-                            PeerDecoder.STEP, step.setGrant(6).build().toByteArray())),
+                .map(step ->
+                    PeerMessageFuzz.input(
+                        PeerDecoder.STEP, step.setGrant(6).build().toByteArray())),
             Stream.of(PeerMessageFuzz.input(PeerDecoder.LOCKED, locked.toByteArray())))
         .toList();
   }

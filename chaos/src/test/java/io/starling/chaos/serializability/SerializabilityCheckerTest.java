@@ -111,7 +111,8 @@ class SerializabilityCheckerTest {
           T0 COMMITTED 0..0 ns [append x 1]
             rt: ended before the start of T50000
           T50000 COMMITTED 50000..50000 ns [read x []]
-            rw: read x without the append of T0""",
+            rw: read x without the append of T0\
+        """,
         SerializabilityChecker.check(history).orElseThrow().toString());
   }
 }

@@ -14,22 +14,19 @@ class AilingNodeTest {
   @Test
   void whoFearsToFailPassesItsSegmentsOnInTime() {
     LongStream.rangeClosed(1, 10)
-        .forEach(
-            seed -> {
-              Stage stage =
-                  new Stage(
-                      seed,
-                      drawn -> Stage.isPlain(drawn, 3, 4) && drawn.zones() < 2,
-                      Sabotage.NONE);
-              stage.open();
-              Machine ailing = stage.primary(SEGMENT);
-              ailing.setShortOfMemory(true);
-              stage.await("emptied", () -> !stage.latest(SEGMENT).hasMember(ailing.id()));
-              ailing.depart();
-              stage.use(50);
-              assertNotEquals(ailing, stage.primary(SEGMENT), () -> "seed " + seed);
-              stage.settle();
-              stage.judge();
-            });
+        .forEach(seed -> {
+          Stage stage =
+              new Stage(
+                  seed, drawn -> Stage.isPlain(drawn, 3, 4) && drawn.zones() < 2, Sabotage.NONE);
+          stage.open();
+          Machine ailing = stage.primary(SEGMENT);
+          ailing.setShortOfMemory(true);
+          stage.await("emptied", () -> !stage.latest(SEGMENT).hasMember(ailing.id()));
+          ailing.depart();
+          stage.use(50);
+          assertNotEquals(ailing, stage.primary(SEGMENT), () -> "seed " + seed);
+          stage.settle();
+          stage.judge();
+        });
   }
 }

@@ -158,11 +158,9 @@ class MaintenanceSimulationTest {
         .map(Machine::process)
         .filter(Objects::nonNull)
         .map(NodeProcess::maintenance)
-        .allMatch(
-            all ->
-                all.stream()
-                    .anyMatch(
-                        each -> each.window().node().equals(node.id()) && each.state() == state));
+        .allMatch(all ->
+            all.stream()
+                .anyMatch(each -> each.window().node().equals(node.id()) && each.state() == state));
   }
 
   private List<Configuration> segments() {

@@ -28,12 +28,11 @@ class SimulationTest {
   @Test
   void theSameSeedIsTheSameRunWithEachConnectionWorkload() {
     EnumSet.range(Invariant.I26, Invariant.I36).stream()
-        .mapToLong(
-            invariant ->
-                LongStream.rangeClosed(1, 1_000)
-                    .filter(seed -> Simulation.checksAny(RunSetup.of(seed), List.of(invariant)))
-                    .findFirst()
-                    .orElseThrow())
+        .mapToLong(invariant ->
+            LongStream.rangeClosed(1, 1_000)
+                .filter(seed -> Simulation.checksAny(RunSetup.of(seed), List.of(invariant)))
+                .findFirst()
+                .orElseThrow())
         .distinct()
         .forEach(seed -> assertEquals(Simulation.run(seed), Simulation.run(seed)));
   }

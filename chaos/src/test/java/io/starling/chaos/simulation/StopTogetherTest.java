@@ -51,11 +51,10 @@ class StopTogetherTest {
     }
 
     members(stage)
-        .forEach(
-            (segment, members) ->
-                assertTrue(
-                    members.stream().filter(staying::contains).count() >= 2,
-                    "seed " + seed + ", segment " + segment));
+        .forEach((segment, members) ->
+            assertTrue(
+                members.stream().filter(staying::contains).count() >= 2,
+                "seed " + seed + ", segment " + segment));
     stage.use(50);
     stopping.forEach(Machine::start);
     stage.settle();

@@ -48,13 +48,12 @@ class StuckLayoutTaskTest {
   private void open() {
     stage.open();
     stage.settle();
-    changes.start(
-        (layout, random) -> {
-          if (layout.version() != wantedAtVersion) {
-            throw new RefusedException("nothing is wanted");
-          }
-          return wanted.apply(new LayoutOrders(layout, 0, "simulated"));
-        });
+    changes.start((layout, random) -> {
+      if (layout.version() != wantedAtVersion) {
+        throw new RefusedException("nothing is wanted");
+      }
+      return wanted.apply(new LayoutOrders(layout, 0, "simulated"));
+    });
   }
 
   private void order(Function<LayoutOrders, LayoutChange> change) {
@@ -115,11 +114,10 @@ class StuckLayoutTaskTest {
     quota.changeLimit(old -> new MemoryLimit(limit, policy));
     stage.pass(Duration.ofSeconds(2));
 
-    order(
-        orders ->
-            task.equals("merge")
-                ? orders.automatically().merge(0, 1)
-                : orders.addGroup(ByteString.copyFromUtf8("q:"), /* learned= */ true));
+    order(orders ->
+        task.equals("merge")
+            ? orders.automatically().merge(0, 1)
+            : orders.addGroup(ByteString.copyFromUtf8("q:"), /* learned= */ true));
     stage.await(
         "the task to end",
         () -> {
@@ -193,19 +191,18 @@ class StuckLayoutTaskTest {
         .mapToObj(number -> (prefix + number).getBytes(US_ASCII))
         .filter(key -> changes.layout().segmentOfKey(key) == segment)
         .limit(keys)
-        .forEach(
-            key -> {
-              replies.clear();
-              List<byte[]> words = List.of("SET".getBytes(US_ASCII), key, new byte[valueBytes]);
-              stage
-                  .primary(segment)
-                  .process()
-                  .ask(
-                      new SegmentRequest(segment, words, Levels.DEFAULT)
-                          .in(ClientContext.DEFAULT.routedBy(Integer.MAX_VALUE)),
-                      replies::add);
-              stage.await("the reply", () -> !replies.isEmpty());
-              assertEquals(List.of(Reply.OK), replies);
-            });
+        .forEach(key -> {
+          replies.clear();
+          List<byte[]> words = List.of("SET".getBytes(US_ASCII), key, new byte[valueBytes]);
+          stage
+              .primary(segment)
+              .process()
+              .ask(
+                  new SegmentRequest(segment, words, Levels.DEFAULT)
+                      .in(ClientContext.DEFAULT.routedBy(Integer.MAX_VALUE)),
+                  replies::add);
+          stage.await("the reply", () -> !replies.isEmpty());
+          assertEquals(List.of(Reply.OK), replies);
+        });
   }
 }

@@ -88,11 +88,10 @@ public final class CapacityRule<N extends Comparable<N>> {
             .map(all -> all.secondsUntilFull(0))
             .orElse(0.0);
     return nodes.entrySet().stream()
-        .filter(
-            node -> {
-              double full = node.getValue().secondsUntilFull(0);
-              return full < (double) within.toSeconds() && clearlyAfter(full) <= cluster;
-            })
+        .filter(node -> {
+          double full = node.getValue().secondsUntilFull(0);
+          return full < (double) within.toSeconds() && clearlyAfter(full) <= cluster;
+        })
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -173,12 +172,11 @@ public final class CapacityRule<N extends Comparable<N>> {
         }
         targets
             .assign(segment, forecast(segment), clearlyAfter(lasts), goal)
-            .ifPresent(
-                target -> {
-                  MoveCopy<N> move = new MoveCopy<>(segment.segment(), view.self(), target);
-                  account(move);
-                  needed.add(new Transfer<>(move, segment.bytes(), transferSeconds));
-                });
+            .ifPresent(target -> {
+              MoveCopy<N> move = new MoveCopy<>(segment.segment(), view.self(), target);
+              account(move);
+              needed.add(new Transfer<>(move, segment.bytes(), transferSeconds));
+            });
       }
     }
 

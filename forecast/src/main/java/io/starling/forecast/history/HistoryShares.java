@@ -48,15 +48,14 @@ public final class HistoryShares {
       Ring ring = share.ring(SAVED.get(i));
       rates
           .get(i)
-          .forEach(
-              (cell, total) -> {
-                short[] packed = new short[total.length];
-                packed[0] = PackedAmount.pack(total[0]);
-                for (int column = 1; column < total.length; column++) {
-                  packed[column] = PackedAmount.pack(total[column] * total[0] / shares);
-                }
-                boolean unused = ring.merge(cell, packed);
-              });
+          .forEach((cell, total) -> {
+            short[] packed = new short[total.length];
+            packed[0] = PackedAmount.pack(total[0]);
+            for (int column = 1; column < total.length; column++) {
+              packed[column] = PackedAmount.pack(total[column] * total[0] / shares);
+            }
+            boolean unused = ring.merge(cell, packed);
+          });
     }
     return HistoryCodec.encode(share, 0);
   }

@@ -64,14 +64,13 @@ public final class ScalingPlanner {
     ResourceVector near = addedWithin.apply(rule.lead());
     ResourceVector far = addedWithin.apply(rule.lead().multipliedBy(ScalingRule.LOOK_AHEAD_LEADS));
     List<DemandForecast> forecasts = new ArrayList<>();
-    forecasters.forEach(
-        (resource, forecaster) -> {
-          double demand = input.load().get(resource);
-          forecasts.add(
-              forecaster
-                  .forecast(nowMillis, demand, input.events())
-                  .plus(demand, running.get(resource), near.get(resource), far.get(resource)));
-        });
+    forecasters.forEach((resource, forecaster) -> {
+      double demand = input.load().get(resource);
+      forecasts.add(
+          forecaster
+              .forecast(nowMillis, demand, input.events())
+              .plus(demand, running.get(resource), near.get(resource), far.get(resource)));
+    });
     return decider.decide(nowMillis, input, forecasts);
   }
 }

@@ -18,12 +18,11 @@ public final class NegligibleLoads {
   public static SortedSet<Integer> among(SortedMap<Integer, Double> shares) {
     double least = smallestThatCounts(shares);
     TreeSet<Integer> negligible = new TreeSet<>();
-    shares.forEach(
-        (segment, share) -> {
-          if (share < least) {
-            negligible.add(segment);
-          }
-        });
+    shares.forEach((segment, share) -> {
+      if (share < least) {
+        negligible.add(segment);
+      }
+    });
     return negligible;
   }
 

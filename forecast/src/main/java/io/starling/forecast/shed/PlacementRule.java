@@ -174,15 +174,14 @@ public final class PlacementRule<N extends Comparable<N>> {
     List<N> holders = Stream.concat(live.stream(), backupsOnly.stream()).toList();
     TreeMap<N, Integer> primaries = new TreeMap<>();
     TreeMap<Integer, Placement<N>> desired = new TreeMap<>();
-    present.forEach(
-        (segment, members) -> {
-          List<N> wanted = wantedMembers(segment, members, live, holders, leavers, preference);
-          N primary = leastLoaded(segment, wanted, live, primaries);
-          if (primary != null) {
-            primaries.merge(primary, 1, Integer::sum);
-            desired.put(segment, new Placement<>(primary, wanted));
-          }
-        });
+    present.forEach((segment, members) -> {
+      List<N> wanted = wantedMembers(segment, members, live, holders, leavers, preference);
+      N primary = leastLoaded(segment, wanted, live, primaries);
+      if (primary != null) {
+        primaries.merge(primary, 1, Integer::sum);
+        desired.put(segment, new Placement<>(primary, wanted));
+      }
+    });
     return desired;
   }
 

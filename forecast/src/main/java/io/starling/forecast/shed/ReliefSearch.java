@@ -116,9 +116,8 @@ final class ReliefSearch<N extends Comparable<N>> {
     List<Shift<N>> all =
         segments.values().stream()
             .filter(segment -> !roleOnly || segment.primary().equals(self))
-            .map(
-                segment ->
-                    roleOnly ? Shift.ofRole(segment, cluster) : Shift.ofCopy(segment, cluster))
+            .map(segment ->
+                roleOnly ? Shift.ofRole(segment, cluster) : Shift.ofCopy(segment, cluster))
             .sorted(Comparator.<Shift<N>>comparingDouble(Shift::shareOfOwn).reversed())
             .toList();
     TreeMap<Integer, Double> shares = new TreeMap<>();

@@ -20,12 +20,11 @@ public final class Rendezvous {
   public static <N extends Comparable<N>> List<N> ranked(
       int segment, List<N> nodes, ToLongFunction<N> hash) {
     List<N> ranked = new ArrayList<>(nodes);
-    ranked.sort(
-        (one, other) -> {
-          long weightOfOne = weight(segment, hash.applyAsLong(one));
-          int heavierFirst = Long.compare(weight(segment, hash.applyAsLong(other)), weightOfOne);
-          return heavierFirst != 0 ? heavierFirst : one.compareTo(other);
-        });
+    ranked.sort((one, other) -> {
+      long weightOfOne = weight(segment, hash.applyAsLong(one));
+      int heavierFirst = Long.compare(weight(segment, hash.applyAsLong(other)), weightOfOne);
+      return heavierFirst != 0 ? heavierFirst : one.compareTo(other);
+    });
     return Collections.unmodifiableList(ranked);
   }
 

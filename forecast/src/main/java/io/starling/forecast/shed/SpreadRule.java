@@ -80,9 +80,8 @@ public final class SpreadRule<N extends Comparable<N>> {
   public boolean isEven(SortedMap<Integer, Placement<N>> present, SortedMap<N, Site> sites) {
     Counts counts = new Counts(present, sites, List.of(), node -> 0);
     return counts.fairCopies.entrySet().stream()
-        .allMatch(
-            fair ->
-                Math.abs(counts.copiesAbove(fair.getKey())) <= Math.max(1, fair.getValue() / 20));
+        .allMatch(fair ->
+            Math.abs(counts.copiesAbove(fair.getKey())) <= Math.max(1, fair.getValue() / 20));
   }
 
   /** Where a segment goes to fill a node; where it is if that is not its turn. */

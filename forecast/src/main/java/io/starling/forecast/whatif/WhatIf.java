@@ -63,15 +63,14 @@ public final class WhatIf<N extends Comparable<N>> {
     double nothing = NOTHING * course.capacity();
     List<Explanation<N>> helpful = new ArrayList<>();
     batches(decision)
-        .forEach(
-            (target, batch) -> {
-              List<Move<N>> moves = moves(batch);
-              double relief = course.relief(target, moves);
-              if (relief > (decision.over() ? -nothing : nothing) && course.bears(target, moves)) {
-                course.take(target, moves);
-                helpful.addAll(batch);
-              }
-            });
+        .forEach((target, batch) -> {
+          List<Move<N>> moves = moves(batch);
+          double relief = course.relief(target, moves);
+          if (relief > (decision.over() ? -nothing : nothing) && course.bears(target, moves)) {
+            course.take(target, moves);
+            helpful.addAll(batch);
+          }
+        });
     return new Decision<>(
         decision.over(),
         decision.early(),
@@ -113,13 +112,12 @@ public final class WhatIf<N extends Comparable<N>> {
     double due = decision.early() ? course.dueSecond() : 0;
     TreeMap<Integer, Timing> timings = new TreeMap<>();
     batches(decision)
-        .forEach(
-            (target, batch) -> {
-              List<Timing> ofBatch = course.timings(target, moves(batch), due);
-              for (int i = 0; i < ofBatch.size(); i++) {
-                timings.put(batch.get(i).move().segment(), ofBatch.get(i));
-              }
-            });
+        .forEach((target, batch) -> {
+          List<Timing> ofBatch = course.timings(target, moves(batch), due);
+          for (int i = 0; i < ofBatch.size(); i++) {
+            timings.put(batch.get(i).move().segment(), ofBatch.get(i));
+          }
+        });
     return timings;
   }
 }

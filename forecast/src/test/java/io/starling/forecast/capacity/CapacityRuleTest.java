@@ -61,36 +61,24 @@ class CapacityRuleTest {
             "a",
             1_000,
             spaces.keySet().stream()
-                .map(
-                    id ->
-                        new NodeView<>(
-                            id,
-                            zones.getOrDefault(id, id),
-                            none,
-                            none,
-                            LIMIT,
-                            true,
-                            false,
-                            0,
-                            0,
-                            0,
-                            0))
+                .map(id ->
+                    new NodeView<>(
+                        id, zones.getOrDefault(id, id), none, none, LIMIT, true, false, 0, 0, 0, 0))
                 .toList(),
             IntStream.range(0, 2)
-                .mapToObj(
-                    segment ->
-                        new SegmentView<>(
-                            segment,
-                            "a",
-                            List.of("a", "b"),
-                            List.of(),
-                            none,
-                            none,
-                            4e8,
-                            0,
-                            moved,
-                            List.of(),
-                            List.of()))
+                .mapToObj(segment ->
+                    new SegmentView<>(
+                        segment,
+                        "a",
+                        List.of("a", "b"),
+                        List.of(),
+                        none,
+                        none,
+                        4e8,
+                        0,
+                        moved,
+                        List.of(),
+                        List.of()))
                 .toList(),
             Past.NONE);
     return rule()

@@ -152,11 +152,10 @@ class SizeHistoryTest {
         sizes[i] += sizes[i - 1];
       }
       Series series =
-          new Series(
-              t -> {
-                int cell = (int) (t / 600);
-                return sizes[cell] + (sizes[cell + 1] - sizes[cell]) * (t % 600) / 600;
-              });
+          new Series(t -> {
+            int cell = (int) (t / 600);
+            return sizes[cell] + (sizes[cell + 1] - sizes[cell]) * (t % 600) / 600;
+          });
       SizeForecast forecast = series.at(12 * HOUR);
       double actual = GB * series.share.applyAsDouble(15 * HOUR);
       covered +=

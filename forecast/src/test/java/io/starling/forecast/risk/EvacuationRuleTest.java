@@ -98,9 +98,8 @@ class EvacuationRuleTest {
           node, new Standing(random.nextInt(10) > 0, random.nextDouble(), random.nextInt(5) == 0));
     }
     Optional<Integer> evacuee = RULE.evacuee(cluster);
-    cluster.replaceAll(
-        (node, each) ->
-            new Standing(each.present(), each.risk(), evacuee.equals(Optional.of(node))));
+    cluster.replaceAll((node, each) ->
+        new Standing(each.present(), each.risk(), evacuee.equals(Optional.of(node))));
     assertEquals(evacuee, RULE.evacuee(cluster));
     assertTrue(evacuee.stream().allMatch(node -> cluster.get(node).risk() >= RULE.end()));
   }

@@ -18,11 +18,10 @@ class RiskLawsTest {
     Arbitrary<Double> share = Arbitraries.doubles().between(0, 1);
     Arbitrary<Double> millis = Arbitraries.doubles().between(0, 5000);
     return Combinators.combine(share, share, share, millis, millis)
-        .as(
-            (steal, memory, collector, disk, lag) ->
-                Severities.of(
-                    new NodeHealth(Waits.NONE, steal, memory, collector, disk, 0, 0, lag, 0),
-                    PastFailures.NONE));
+        .as((steal, memory, collector, disk, lag) ->
+            Severities.of(
+                new NodeHealth(Waits.NONE, steal, memory, collector, disk, 0, 0, lag, 0),
+                PastFailures.NONE));
   }
 
   @Property

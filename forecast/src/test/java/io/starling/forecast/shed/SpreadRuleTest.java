@@ -69,11 +69,10 @@ class SpreadRuleTest {
   @Test
   void givesRolesBackWithoutData() {
     SortedMap<Integer, Placement<String>> present = onTheFirst(3, 90);
-    present.replaceAll(
-        (segment, placement) ->
-            placement.primary().equals("node2")
-                ? new Placement<>("node0", placement.members())
-                : placement);
+    present.replaceAll((segment, placement) ->
+        placement.primary().equals("node2")
+            ? new Placement<>("node0", placement.members())
+            : placement);
     SortedMap<Integer, Placement<String>> steps =
         rule.steps(present, sites(3), hollow("node2"), SpreadRuleTest::unbounded);
     assertEquals(30, steps.size());
@@ -143,13 +142,12 @@ class SpreadRuleTest {
     TreeMap<Integer, Placement<String>> some = new TreeMap<>(present);
     TreeMap<Integer, Placement<String>> all = new TreeMap<>(present);
     all.putAll(steps);
-    steps.forEach(
-        (segment, step) -> {
-          assertEquals(REPLICAS, step.members().size());
-          if (random.nextBoolean()) {
-            some.put(segment, step);
-          }
-        });
+    steps.forEach((segment, step) -> {
+      assertEquals(REPLICAS, step.members().size());
+      if (random.nextBoolean()) {
+        some.put(segment, step);
+      }
+    });
     assertEquals(new TreeMap<>(), rule.steps(all, sites(nodes), hollow, SpreadRuleTest::unbounded));
     assertTrue(
         rule.steps(some, sites(nodes), hollow, SpreadRuleTest::unbounded).size() <= steps.size());

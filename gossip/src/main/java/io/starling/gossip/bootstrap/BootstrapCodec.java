@@ -60,11 +60,10 @@ public final class BootstrapCodec {
   private static List<Candidate> fromWire(BootstrapWire.Nodes wire) throws IOException {
     try {
       return wire.getNodesList().stream()
-          .map(
-              node ->
-                  new Candidate(
-                      new NodeId(node.getIdHigh(), node.getIdLow()),
-                      new PeerAddress(node.getHost(), node.getPort())))
+          .map(node ->
+              new Candidate(
+                  new NodeId(node.getIdHigh(), node.getIdLow()),
+                  new PeerAddress(node.getHost(), node.getPort())))
           .toList();
     } catch (IllegalArgumentException e) {
       throw new IOException("malformed candidate address", e);

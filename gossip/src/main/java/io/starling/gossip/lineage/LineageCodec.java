@@ -68,14 +68,13 @@ public final class LineageCodec {
     LineageTableProto.Builder proto = LineageTableProto.newBuilder().setSettled(table.settled());
     table
         .lineages()
-        .forEach(
-            (node, lineage) ->
-                proto.addNodes(
-                    NodeLineageProto.newBuilder()
-                        .setNodeHigh(node.high())
-                        .setNodeLow(node.low())
-                        .setLineage(toProto(lineage))
-                        .setUnconfirmed(table.unconfirmed().contains(node))));
+        .forEach((node, lineage) ->
+            proto.addNodes(
+                NodeLineageProto.newBuilder()
+                    .setNodeHigh(node.high())
+                    .setNodeLow(node.low())
+                    .setLineage(toProto(lineage))
+                    .setUnconfirmed(table.unconfirmed().contains(node))));
     return proto.build();
   }
 
@@ -83,13 +82,9 @@ public final class LineageCodec {
     return new Lineage(
         proto.getGeneration(),
         proto.getRunsList().stream()
-            .map(
-                run ->
-                    new Lineage.Run(
-                        run.getId(),
-                        run.getProgress(),
-                        run.getRepairs(),
-                        run.getRestoredAtMillis()))
+            .map(run ->
+                new Lineage.Run(
+                    run.getId(), run.getProgress(), run.getRepairs(), run.getRestoredAtMillis()))
             .toList());
   }
 

@@ -74,17 +74,16 @@ final class WitnessedLineages {
     Map<NodeId, Lineage> repairs = new LinkedHashMap<>();
     table
         .lineages()
-        .forEach(
-            (node, lineage) -> {
-              Lineage known = of(node);
-              boolean runs = !table.unconfirmed().contains(node);
-              if (!node.equals(self)
-                  && take(from, node, lineage, runs)
-                  && runs
-                  && lineage.disowns(known)) {
-                repairs.put(node, lineage);
-              }
-            });
+        .forEach((node, lineage) -> {
+          Lineage known = of(node);
+          boolean runs = !table.unconfirmed().contains(node);
+          if (!node.equals(self)
+              && take(from, node, lineage, runs)
+              && runs
+              && lineage.disowns(known)) {
+            repairs.put(node, lineage);
+          }
+        });
     while (latest.size() > NODES_MAX) {
       NodeId oldest = latest.firstEntry().getKey();
       latest.remove(oldest);

@@ -126,10 +126,9 @@ final class EnvelopeCodec {
   private static GossipFields decode(Gossips wire) {
     return new GossipFields(
         wire.getGossipsList().stream()
-            .map(
-                gossip ->
-                    new GossipFields.Item(
-                        gossip.getGossiper(), gossip.getSequence(), rumour(gossip.getMessage())))
+            .map(gossip ->
+                new GossipFields.Item(
+                    gossip.getGossiper(), gossip.getSequence(), rumour(gossip.getMessage())))
             .toList(),
         wire.getFrom());
   }

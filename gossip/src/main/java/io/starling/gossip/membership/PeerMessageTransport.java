@@ -95,13 +95,12 @@ final class PeerMessageTransport implements Transport {
 
   @Override
   public Mono<Void> stop() {
-    return Mono.fromRunnable(
-        () -> {
-          stopped = true;
-          synchronized (received) {
-            received.tryEmitComplete();
-          }
-        });
+    return Mono.fromRunnable(() -> {
+      stopped = true;
+      synchronized (received) {
+        received.tryEmitComplete();
+      }
+    });
   }
 
   @Override
@@ -111,34 +110,32 @@ final class PeerMessageTransport implements Transport {
 
   @Override
   public Mono<Void> send(String address, Message message) {
-    return Mono.defer(
-        () -> {
-          byte[] bytes = EnvelopeCodec.encode(message).toByteArray();
-          if (SYNC.equals(message.qualifier())) {
-            lost.next().ifPresent(where -> sendIfThere(where, bytes));
-            if (message.correlationId() == null) {
-              periodicSync.accept(bytes);
-            }
-          }
-          // Whoever asks may lose interest: the connection is for others as well, and a failure
-          // that nobody waits for any more must not be logged as an error.
-          boolean suppressCancel = true;
-          CompletionStage<Mono<Void>> outcome =
-              peers.connect(parse(address)).handle((node, failure) -> sent(node, failure, bytes));
-          return Mono.fromFuture(outcome.toCompletableFuture(), suppressCancel)
-              .flatMap(Function.identity());
-        });
+    return Mono.defer(() -> {
+      byte[] bytes = EnvelopeCodec.encode(message).toByteArray();
+      if (SYNC.equals(message.qualifier())) {
+        lost.next().ifPresent(where -> sendIfThere(where, bytes));
+        if (message.correlationId() == null) {
+          periodicSync.accept(bytes);
+        }
+      }
+      // Whoever asks may lose interest: the connection is for others as well, and a failure
+      // that nobody waits for any more must not be logged as an error.
+      boolean suppressCancel = true;
+      CompletionStage<Mono<Void>> outcome =
+          peers.connect(parse(address)).handle((node, failure) -> sent(node, failure, bytes));
+      return Mono.fromFuture(outcome.toCompletableFuture(), suppressCancel)
+          .flatMap(Function.identity());
+    });
   }
 
   private void sendIfThere(PeerAddress address, byte[] bytes) {
     var unused =
         peers
             .connect(address)
-            .thenAccept(
-                node -> {
-                  boolean ignored =
-                      peers.send(node, MessageKind.MEMBERSHIP, Unpooled.wrappedBuffer(bytes));
-                });
+            .thenAccept(node -> {
+              boolean ignored =
+                  peers.send(node, MessageKind.MEMBERSHIP, Unpooled.wrappedBuffer(bytes));
+            });
   }
 
   private Mono<Void> sent(NodeId node, @Nullable Throwable failure, byte[] bytes) {
@@ -172,16 +169,15 @@ final class PeerMessageTransport implements Transport {
   }
 
   private Mono<Message> ask(String address, Message request) {
-    return Mono.create(
-        answer -> {
-          Disposable awaited =
-              listen()
-                  .filter(message -> request.correlationId().equals(message.correlationId()))
-                  .take(1)
-                  .subscribe(answer::success, answer::error, answer::success);
-          Disposable sent = send(address, request).subscribe(nothing -> {}, answer::error);
-          answer.onDispose(Disposables.composite(awaited, sent));
-        });
+    return Mono.create(answer -> {
+      Disposable awaited =
+          listen()
+              .filter(message -> request.correlationId().equals(message.correlationId()))
+              .take(1)
+              .subscribe(answer::success, answer::error, answer::success);
+      Disposable sent = send(address, request).subscribe(nothing -> {}, answer::error);
+      answer.onDispose(Disposables.composite(awaited, sent));
+    });
   }
 
   @Override

@@ -70,20 +70,19 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
     this.table = new MemberTable(self);
     this.cluster =
         new ClusterImpl(Tuning.apply(config(self, seeds, remembered)))
-            .handler(
-                started ->
-                    new ClusterMessageHandler() {
-                      @Override
-                      public void onGossip(Message gossip) {
-                        heard(gossip);
-                      }
+            .handler(started ->
+                new ClusterMessageHandler() {
+                  @Override
+                  public void onGossip(Message gossip) {
+                    heard(gossip);
+                  }
 
-                      @Override
-                      public void onMembershipEvent(
-                          io.scalecube.cluster.membership.MembershipEvent event) {
-                        changed(event);
-                      }
-                    });
+                  @Override
+                  public void onMembershipEvent(
+                      io.scalecube.cluster.membership.MembershipEvent event) {
+                    changed(event);
+                  }
+                });
   }
 
   private ClusterConfig config(Member self, List<PeerAddress> seeds, List<PeerAddress> remembered) {
@@ -99,21 +98,17 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
         .memberAlias(self.nodeId().toString())
         .metadata(MemberMetadataCodec.encode(self, clusterId))
         .metadataCodec(new PlainMetadataCodec())
-        .transport(
-            options ->
-                options
-                    .messageCodec(new EnvelopeMessageCodec())
-                    .transportFactory(ignored -> messages))
-        .membership(
-            options ->
-                options
-                    .namespace("starling")
-                    .seedMembers(
-                        Stream.concat(seeds.stream(), remembered.stream())
-                            .distinct()
-                            .filter(seed -> !seed.equals(transport.address()))
-                            .map(PeerMessageTransport::seed)
-                            .toList()));
+        .transport(options ->
+            options.messageCodec(new EnvelopeMessageCodec()).transportFactory(ignored -> messages))
+        .membership(options ->
+            options
+                .namespace("starling")
+                .seedMembers(
+                    Stream.concat(seeds.stream(), remembered.stream())
+                        .distinct()
+                        .filter(seed -> !seed.equals(transport.address()))
+                        .map(PeerMessageTransport::seed)
+                        .toList()));
   }
 
   /** Asks the seeds for the members and begins to probe. Completes also if no seed answered. */
@@ -201,12 +196,11 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
   private void left(io.scalecube.cluster.membership.MembershipEvent event, Consumer<Member> note) {
     table
         .remove(event.member().id())
-        .ifPresent(
-            member -> {
-              transport.forget(member.nodeId(), member.incarnation());
-              note.accept(member);
-              tell(listener -> listener.onEvent(new MembershipEvent.MemberLeft(member)));
-            });
+        .ifPresent(member -> {
+          transport.forget(member.nodeId(), member.incarnation());
+          note.accept(member);
+          tell(listener -> listener.onEvent(new MembershipEvent.MemberLeft(member)));
+        });
   }
 
   /** Until it was removed, ScaleCube may have connected to it again. */

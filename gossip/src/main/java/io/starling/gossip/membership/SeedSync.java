@@ -41,13 +41,12 @@ final class SeedSync {
     var unused =
         peers
             .connect(address)
-            .thenAccept(
-                node -> {
-                  if (!members.contains(node)) {
-                    boolean ignored =
-                        peers.send(node, MessageKind.MEMBERSHIP, Unpooled.wrappedBuffer(table));
-                  }
-                });
+            .thenAccept(node -> {
+              if (!members.contains(node)) {
+                boolean ignored =
+                    peers.send(node, MessageKind.MEMBERSHIP, Unpooled.wrappedBuffer(table));
+              }
+            });
   }
 
   private boolean isMemberAt(PeerAddress address) {

@@ -22,15 +22,13 @@ final class Tuning {
 
   static ClusterConfig apply(ClusterConfig config) {
     return config
-        .failureDetector(
-            options ->
-                options.pingInterval(millis(PROBE_INTERVAL)).pingTimeout(millis(PROBE_TIMEOUT)))
-        .membership(
-            options ->
-                options
-                    .suspicionMult(SUSPICION_MULTIPLIER)
-                    .syncInterval(millis(SYNC_INTERVAL))
-                    .syncTimeout(millis(SYNC_TIMEOUT)));
+        .failureDetector(options ->
+            options.pingInterval(millis(PROBE_INTERVAL)).pingTimeout(millis(PROBE_TIMEOUT)))
+        .membership(options ->
+            options
+                .suspicionMult(SUSPICION_MULTIPLIER)
+                .syncInterval(millis(SYNC_INTERVAL))
+                .syncTimeout(millis(SYNC_TIMEOUT)));
   }
 
   private static int millis(Duration duration) {

@@ -162,9 +162,8 @@ final class ReportCodec {
     return new ScalingReport(
         wire.getTransientBytes(),
         wire.getEventLoadsList().stream()
-            .map(
-                event ->
-                    new EventLoad(event.getFromMillis(), event.getToMillis(), event.getFactor()))
+            .map(event ->
+                new EventLoad(event.getFromMillis(), event.getToMillis(), event.getFactor()))
             .toList());
   }
 

@@ -174,13 +174,12 @@ public final class StatusExchange {
   /** At most half of a message, so that there is room for what goes the other way. */
   private List<Known> wanted(SortedMap<NodeId, Stamp> theirs) {
     List<Known> wanted = new ArrayList<>();
-    theirs.forEach(
-        (node, theirStamp) -> {
-          Stamp mine = stampOf(node);
-          if (isMember(node) && theirStamp.isAfter(mine)) {
-            wanted.add(new Known(node, mine));
-          }
-        });
+    theirs.forEach((node, theirStamp) -> {
+      Stamp mine = stampOf(node);
+      if (isMember(node) && theirStamp.isAfter(mine)) {
+        wanted.add(new Known(node, mine));
+      }
+    });
     int most = messageBytesMax / 2 / StatusCodec.KNOWN_BYTES_MAX;
     if (wanted.size() > most) {
       Collections.rotate(wanted, random.nextInt(wanted.size()));

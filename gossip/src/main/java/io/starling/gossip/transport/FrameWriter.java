@@ -112,11 +112,10 @@ final class FrameWriter {
     if (!goesOn && outbox.isWaiting()) {
       // The channel counts what has left only after it has told so.
       goesOn = true;
-      loop.execute(
-          () -> {
-            goesOn = false;
-            flush();
-          });
+      loop.execute(() -> {
+        goesOn = false;
+        flush();
+      });
     }
   }
 

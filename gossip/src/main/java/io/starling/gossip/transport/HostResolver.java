@@ -41,14 +41,13 @@ final class HostResolver {
     CompletableFuture<List<InetAddress>> outcome = new CompletableFuture<>();
     CompletableFuture.supplyAsync(() -> lookUp(host), LOOKUPS)
         .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (found, failure) -> {
-              if (failure == null) {
-                outcome.complete(found);
-              } else {
-                outcome.completeExceptionally(new IOException("no such host: " + host));
-              }
-            });
+        .whenComplete((found, failure) -> {
+          if (failure == null) {
+            outcome.complete(found);
+          } else {
+            outcome.completeExceptionally(new IOException("no such host: " + host));
+          }
+        });
     return outcome;
   }
 

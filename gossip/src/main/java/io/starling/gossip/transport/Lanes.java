@@ -147,12 +147,11 @@ final class Lanes {
       used = true;
     }
     EventLoop loop = loopOf(index);
-    loop.execute(
-        () -> {
-          lane.beginSwitch();
-          tell(MARK, index, lane);
-          loop.schedule(() -> closeUnlessOpen(lane), SWITCH_MAX.toNanos(), TimeUnit.NANOSECONDS);
-        });
+    loop.execute(() -> {
+      lane.beginSwitch();
+      tell(MARK, index, lane);
+      loop.schedule(() -> closeUnlessOpen(lane), SWITCH_MAX.toNanos(), TimeUnit.NANOSECONDS);
+    });
   }
 
   private static void closeUnlessOpen(Lane lane) {

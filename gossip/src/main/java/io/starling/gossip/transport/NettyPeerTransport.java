@@ -294,23 +294,21 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
       return connectToSeed(address);
     }
     return link.whenConnected()
-        .exceptionallyCompose(
-            failure ->
-                told.isEmpty() || isOtherNode(failure)
-                    ? connectToSeed(address)
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(failure ->
+            told.isEmpty() || isOtherNode(failure)
+                ? connectToSeed(address)
+                : CompletableFuture.failedStage(failure));
   }
 
   @Override
   public CompletionStage<List<PeerAddress>> resolve(PeerAddress address) {
     return HostResolver.resolve(address.host())
-        .thenApply(
-            found ->
-                found.size() == 1
-                    ? List.of(address)
-                    : found.stream()
-                        .map(ip -> new PeerAddress(ip.getHostAddress(), address.port()))
-                        .toList());
+        .thenApply(found ->
+            found.size() == 1
+                ? List.of(address)
+                : found.stream()
+                    .map(ip -> new PeerAddress(ip.getHostAddress(), address.port()))
+                    .toList());
   }
 
   private static boolean isOtherNode(Throwable failure) {
@@ -400,11 +398,10 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
                   session == null
                       ? reuse(address, connected.get(), failure)
                       : adopt(address, session, loop);
-              found.whenComplete(
-                  (node, lost) -> {
-                    boolean unused =
-                        lost == null ? outcome.complete(node) : outcome.completeExceptionally(lost);
-                  });
+              found.whenComplete((node, lost) -> {
+                boolean unused =
+                    lost == null ? outcome.complete(node) : outcome.completeExceptionally(lost);
+              });
             },
             loop);
   }

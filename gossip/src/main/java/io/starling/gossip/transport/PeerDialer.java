@@ -116,29 +116,27 @@ final class PeerDialer {
 
     CompletableFuture<T> start() {
       HostResolver.resolve(address.host())
-          .whenComplete(
-              (found, unknown) -> {
-                if (unknown == null) {
-                  tryNext(found.iterator(), null);
-                } else {
-                  outcome.completeExceptionally(unknown);
-                }
-              });
+          .whenComplete((found, unknown) -> {
+            if (unknown == null) {
+              tryNext(found.iterator(), null);
+            } else {
+              outcome.completeExceptionally(unknown);
+            }
+          });
       return outcome;
     }
 
     private void tryNext(Iterator<InetAddress> remaining, @Nullable Throwable earlier) {
       CompletableFuture<T> result = new CompletableFuture<>();
-      result.whenComplete(
-          (value, failure) -> {
-            if (failure == null) {
-              outcome.complete(value);
-            } else if (remaining.hasNext()) {
-              tryNext(remaining, mostUseful(earlier, failure));
-            } else {
-              outcome.completeExceptionally(mostUseful(earlier, failure));
-            }
-          });
+      result.whenComplete((value, failure) -> {
+        if (failure == null) {
+          outcome.complete(value);
+        } else if (remaining.hasNext()) {
+          tryNext(remaining, mostUseful(earlier, failure));
+        } else {
+          outcome.completeExceptionally(mostUseful(earlier, failure));
+        }
+      });
       connect(
           new InetSocketAddress(remaining.next(), address.port()),
           source.get(),
@@ -182,12 +180,11 @@ final class PeerDialer {
                   }
                 })
             .connect(address, source);
-    connected.addListener(
-        done -> {
-          if (!done.isSuccess()) {
-            outcome.completeExceptionally(
-                new IOException("could not connect: " + done.cause().getMessage(), done.cause()));
-          }
-        });
+    connected.addListener(done -> {
+      if (!done.isSuccess()) {
+        outcome.completeExceptionally(
+            new IOException("could not connect: " + done.cause().getMessage(), done.cause()));
+      }
+    });
   }
 }

@@ -107,12 +107,11 @@ final class PeerLink {
    */
   CompletableFuture<NodeId> whenConnected() {
     CompletableFuture<NodeId> outcome = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          awaiting.add(outcome);
-          dial();
-          tellIfSettled(new IOException("node " + peer + " is unreachable"));
-        });
+    loop.execute(() -> {
+      awaiting.add(outcome);
+      dial();
+      tellIfSettled(new IOException("node " + peer + " is unreachable"));
+    });
     return outcome;
   }
 

@@ -145,8 +145,7 @@ class AgreementCodecTest {
             Arbitraries.integers().greaterOrEqual(0),
             Arbitraries.longs().greaterOrEqual(1),
             nodes().list().ofMinSize(1).ofMaxSize(Configuration.MEMBERS_MAX))
-        .as(
-            (segment, epoch, members) ->
-                new Configuration(segment, epoch, members.get(0), members));
+        .as((segment, epoch, members) ->
+            new Configuration(segment, epoch, members.get(0), members));
   }
 }

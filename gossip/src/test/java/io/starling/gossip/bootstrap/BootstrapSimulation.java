@@ -92,11 +92,10 @@ final class BootstrapSimulation {
   private List<PeerAddress> resolveSeeds() {
     return hosts.stream()
         .map(host -> host.address)
-        .filter(
-            address ->
-                address.port() == 0
-                    || seeds == Seeds.ALL
-                    || (seeds == Seeds.VARYING && (!faulty || random.nextInt(8) == 0)))
+        .filter(address ->
+            address.port() == 0
+                || seeds == Seeds.ALL
+                || (seeds == Seeds.VARYING && (!faulty || random.nextInt(8) == 0)))
         .toList();
   }
 
@@ -136,12 +135,11 @@ final class BootstrapSimulation {
     /** Runs at a random later step, unless the process has ended by then. */
     void later(Runnable action) {
       int current = process;
-      pending.add(
-          () -> {
-            if (process == current) {
-              action.run();
-            }
-          });
+      pending.add(() -> {
+        if (process == current) {
+          action.run();
+        }
+      });
     }
 
     boolean reaches(Host other) {
@@ -153,14 +151,13 @@ final class BootstrapSimulation {
       Map<PeerAddress, PollReply> replies = new LinkedHashMap<>();
       openPolls = round.targets().size();
       for (PeerAddress target : round.targets()) {
-        later(
-            () -> {
-              poll(hosts.get(target.port()), round.claim())
-                  .ifPresent(reply -> replies.put(target, reply));
-              if (--openPolls == 0) {
-                later(() -> finishRound(replies));
-              }
-            });
+        later(() -> {
+          poll(hosts.get(target.port()), round.claim())
+              .ifPresent(reply -> replies.put(target, reply));
+          if (--openPolls == 0) {
+            later(() -> finishRound(replies));
+          }
+        });
       }
     }
 

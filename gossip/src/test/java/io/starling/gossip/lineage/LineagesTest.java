@@ -356,11 +356,10 @@ final class LineagesTest implements Lineages.Output {
 
   @Override
   public void store(LineageRecord record, Runnable then) {
-    disk.add(
-        () -> {
-          stored = record;
-          then.run();
-        });
+    disk.add(() -> {
+      stored = record;
+      then.run();
+    });
   }
 
   @Override

@@ -15,10 +15,9 @@ class OwnHostNameTest {
         assertThrows(
             IOException.class,
             () ->
-                OwnHostName.requireResolvable(
-                    () -> {
-                      throw new UnknownHostException("box17: Name or service not known");
-                    }));
+                OwnHostName.requireResolvable(() -> {
+                  throw new UnknownHostException("box17: Name or service not known");
+                }));
     assertEquals(
         "cannot resolve the local host name: add it to"
             + " /etc/hosts, for example with: echo \"127.0.0.1 $(hostname)\" >> /etc/hosts",

@@ -57,13 +57,12 @@ class StatusCodecTest {
   @Provide
   Arbitrary<StatusMessage> messages() {
     return Combinators.combine(known(), statuses(), Arbitraries.integers().between(0, 2))
-        .as(
-            (known, statuses, kind) ->
-                switch (kind) {
-                  case 0 -> new StatusMessage.Digest(known, statuses.isEmpty());
-                  case 1 -> new StatusMessage.Answer(statuses, known);
-                  default -> new StatusMessage.Deltas(statuses);
-                });
+        .as((known, statuses, kind) ->
+            switch (kind) {
+              case 0 -> new StatusMessage.Digest(known, statuses.isEmpty());
+              case 1 -> new StatusMessage.Answer(statuses, known);
+              default -> new StatusMessage.Deltas(statuses);
+            });
   }
 
   @Provide
@@ -81,9 +80,8 @@ class StatusCodecTest {
         Combinators.combine(text, port, port, port, port, text).as(Endpoints::new);
     Arbitrary<List<LoopLoad>> loops =
         fraction
-            .map(
-                busy ->
-                    new LoopLoad(busy, busy / 2, new LatestLoad(busy / 3, busy * 4, busy > 0.5)))
+            .map(busy ->
+                new LoopLoad(busy, busy / 2, new LatestLoad(busy / 3, busy * 4, busy > 0.5)))
             .list()
             .ofMaxSize(4);
     Arbitrary<LoadReport> load =
@@ -107,30 +105,28 @@ class StatusCodecTest {
                 reserve,
                 moves,
                 heaviest)
-            .as(
-                (base, operations, leave, said, free, underWay, heavy) ->
-                    new NodeReport(
-                        base.endpoints(),
-                        base.utilisation(),
-                        operations,
-                        base.holdings(),
-                        leave,
-                        said.withGrowth(growth(operations))
-                            .withOutlook(
-                                new LoadOutlook(
-                                    List.of(
-                                        new LoadOutlook.Estimate(300, operations, 2, 3, 4, 5, 6)),
-                                    true,
-                                    operations > 1,
-                                    "moves are paused",
-                                    operations)),
-                        free,
-                        new MovesReport(underWay, 9, 1, 1L << 40, 2, true, PACE),
-                        new HealthReport(operations, List.of(operations, 1f)),
-                        heavy,
-                        new ScalingReport(7, List.of(new ScalingReport.EventLoad(1, 2, 3))),
-                        MaintenancePlan.NONE,
-                        /* warming= */ heavy.isEmpty()));
+            .as((base, operations, leave, said, free, underWay, heavy) ->
+                new NodeReport(
+                    base.endpoints(),
+                    base.utilisation(),
+                    operations,
+                    base.holdings(),
+                    leave,
+                    said.withGrowth(growth(operations))
+                        .withOutlook(
+                            new LoadOutlook(
+                                List.of(new LoadOutlook.Estimate(300, operations, 2, 3, 4, 5, 6)),
+                                true,
+                                operations > 1,
+                                "moves are paused",
+                                operations)),
+                    free,
+                    new MovesReport(underWay, 9, 1, 1L << 40, 2, true, PACE),
+                    new HealthReport(operations, List.of(operations, 1f)),
+                    heavy,
+                    new ScalingReport(7, List.of(new ScalingReport.EventLoad(1, 2, 3))),
+                    MaintenancePlan.NONE,
+                    /* warming= */ heavy.isEmpty()));
     return Combinators.combine(entry(), report)
         .as((known, said) -> new NodeStatus(known.nodeId(), known.stamp(), said))
         .list()
@@ -167,25 +163,23 @@ class StatusCodecTest {
         Arbitraries.strings().ascii().ofMaxLength(MoveStatus.ERROR_LENGTH_MAX);
     Arbitrary<MoveStatus> early =
         Combinators.combine(count, node, node, Arbitraries.of(MovePhase.class), bytes, bytes)
-            .as(
-                (segment, from, to, phase, done, total) ->
-                    new MoveStatus(
-                        segment, from, to, MoveCause.DRAIN, phase, done, total, 0, 0, 0, ""));
-    return Combinators.combine(early, rate, bytes, count, error)
-        .as(
-            (move, bytesPerSecond, backlog, attempts, said) ->
+            .as((segment, from, to, phase, done, total) ->
                 new MoveStatus(
-                    move.segment(),
-                    move.from(),
-                    move.to(),
-                    move.cause(),
-                    move.phase(),
-                    move.bytesDone(),
-                    move.bytesTotal(),
-                    bytesPerSecond,
-                    backlog,
-                    attempts,
-                    said))
+                    segment, from, to, MoveCause.DRAIN, phase, done, total, 0, 0, 0, ""));
+    return Combinators.combine(early, rate, bytes, count, error)
+        .as((move, bytesPerSecond, backlog, attempts, said) ->
+            new MoveStatus(
+                move.segment(),
+                move.from(),
+                move.to(),
+                move.cause(),
+                move.phase(),
+                move.bytesDone(),
+                move.bytesTotal(),
+                bytesPerSecond,
+                backlog,
+                attempts,
+                said))
         .list()
         .ofMaxSize(MovesReport.FIRST_MAX);
   }
@@ -261,8 +255,7 @@ class StatusCodecTest {
   private static Arbitrary<Known> entry() {
     Arbitrary<Long> number = Arbitraries.longs().greaterOrEqual(0);
     return Combinators.combine(Arbitraries.longs(), Arbitraries.longs(), number, number)
-        .as(
-            (high, low, incarnation, version) ->
-                new Known(new NodeId(high, low), new Stamp(incarnation, version)));
+        .as((high, low, incarnation, version) ->
+            new Known(new NodeId(high, low), new Stamp(incarnation, version)));
   }
 }

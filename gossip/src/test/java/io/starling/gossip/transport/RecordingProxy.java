@@ -97,14 +97,13 @@ final class RecordingProxy implements AutoCloseable {
 
   private static void start(Relay relay) {
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                relay.run();
-              } catch (IOException ended) {
-                // The connection is over, which is how every relay ends.
-              }
-            });
+        .start(() -> {
+          try {
+            relay.run();
+          } catch (IOException ended) {
+            // The connection is over, which is how every relay ends.
+          }
+        });
   }
 
   @Override

@@ -187,13 +187,12 @@ public final class Autoscaler {
     }
     return others()
         .filter(member -> member.maintenance() || member.health() != NodeHealth.ALIVE)
-        .map(
-            member ->
-                member.machine()
-                    + " is "
-                    + (member.maintenance()
-                        ? "due for maintenance"
-                        : member.health().name().toLowerCase(Locale.ROOT)))
+        .map(member ->
+            member.machine()
+                + " is "
+                + (member.maintenance()
+                    ? "due for maintenance"
+                    : member.health().name().toLowerCase(Locale.ROOT)))
         .findFirst()
         .orElse("");
   }

@@ -44,12 +44,11 @@ final class NodeChoice {
     SortedMap<String, Integer> sizes = new TreeMap<>();
     cluster
         .members()
-        .forEach(
-            member ->
-                sizes.merge(
-                    member.machine().zone(),
-                    member.counts() && !member.maintenance() ? 1 : 0,
-                    Integer::sum));
+        .forEach(member ->
+            sizes.merge(
+                member.machine().zone(),
+                member.counts() && !member.maintenance() ? 1 : 0,
+                Integer::sum));
     return sizes;
   }
 }

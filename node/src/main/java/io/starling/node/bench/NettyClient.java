@@ -44,14 +44,12 @@ final class NettyClient implements Lanes, NettyLane.Listener {
    */
   CompletableFuture<Void> run(Pacing pacing, Requests requests, int pendingMax, Tally tally) {
     CompletableFuture<Void> part = new CompletableFuture<>();
-    loop.execute(
-        () -> {
-          finished =
-              part; // on the loop: an event that still belongs to the last part ends no other
-          client = new Client(pacing, requests, pendingMax, this, tally);
-          open(home);
-          turnEnded();
-        });
+    loop.execute(() -> {
+      finished = part; // on the loop: an event that still belongs to the last part ends no other
+      client = new Client(pacing, requests, pendingMax, this, tally);
+      open(home);
+      turnEnded();
+    });
     return part;
   }
 

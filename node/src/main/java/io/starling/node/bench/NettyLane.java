@@ -74,13 +74,12 @@ final class NettyLane implements Lane {
             .clone()
             .handler(initializer)
             .connect(address.host(), address.port())
-            .addListener(
-                (ChannelFuture done) -> {
-                  if (!done.isSuccess()) {
-                    tried = true;
-                    connectLater(done.channel());
-                  }
-                });
+            .addListener((ChannelFuture done) -> {
+              if (!done.isSuccess()) {
+                tried = true;
+                connectLater(done.channel());
+              }
+            });
   }
 
   private void connectLater(Channel failed) {

@@ -67,27 +67,27 @@ public final class HtmlPage {
   /** The text of an HTML file. */
   public String text() {
     return """
-        <!doctype html>
-        <html lang="en">
-        <head>
-        <meta charset="utf-8">
-        <title>%s</title>
-        <style>
-        body { font-family: sans-serif; max-width: 1000px; margin: 2em auto; padding: 0 1em; color: #222; }
-        svg { width: 100%%; height: auto; }
-        table { border-collapse: collapse; margin: 1em 0; }
-        th, td { border-bottom: 1px solid #ddd; padding: 0.3em 0.8em; text-align: right; }
-        th:first-child, td:first-child { text-align: left; }
-        pre { overflow-x: auto; background: #f4f4f4; padding: 0.6em; }
-        .good, .bad { font-size: 1.2em; padding: 0.6em; color: white; white-space: pre-wrap; }
-        .good { background: #1e8449; }
-        .bad { background: #b03a2e; }
-        </style>
-        </head>
-        <body>
-        %s</body>
-        </html>
-        """
+    <!doctype html>
+    <html lang="en">
+    <head>
+    <meta charset="utf-8">
+    <title>%s</title>
+    <style>
+    body { font-family: sans-serif; max-width: 1000px; margin: 2em auto; padding: 0 1em; color: #222; }
+    svg { width: 100%%; height: auto; }
+    table { border-collapse: collapse; margin: 1em 0; }
+    th, td { border-bottom: 1px solid #ddd; padding: 0.3em 0.8em; text-align: right; }
+    th:first-child, td:first-child { text-align: left; }
+    pre { overflow-x: auto; background: #f4f4f4; padding: 0.6em; }
+    .good, .bad { font-size: 1.2em; padding: 0.6em; color: white; white-space: pre-wrap; }
+    .good { background: #1e8449; }
+    .bad { background: #b03a2e; }
+    </style>
+    </head>
+    <body>
+    %s</body>
+    </html>
+    """
         .formatted(escaped(title), body);
   }
 

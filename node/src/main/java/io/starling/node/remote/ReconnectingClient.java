@@ -88,21 +88,20 @@ public final class ReconnectingClient implements Pipeline, AutoCloseable {
 
   @Override
   public List<Reply> exchange(List<List<byte[]>> commands) throws IOException {
-    return use(
-        connection -> {
-          List<Reply> replies = new ArrayList<>();
-          while (replies.size() < commands.size()) {
-            int end = Math.min(commands.size(), replies.size() + UNANSWERED_MAX);
-            for (List<byte[]> command : commands.subList(replies.size(), end)) {
-              connection.send(command);
-            }
-            connection.flush();
-            while (replies.size() < end) {
-              replies.add(connection.read());
-            }
-          }
-          return replies;
-        });
+    return use(connection -> {
+      List<Reply> replies = new ArrayList<>();
+      while (replies.size() < commands.size()) {
+        int end = Math.min(commands.size(), replies.size() + UNANSWERED_MAX);
+        for (List<byte[]> command : commands.subList(replies.size(), end)) {
+          connection.send(command);
+        }
+        connection.flush();
+        while (replies.size() < end) {
+          replies.add(connection.read());
+        }
+      }
+      return replies;
+    });
   }
 
   /** Whether it is connected, and {@link #select} has nothing to do. */

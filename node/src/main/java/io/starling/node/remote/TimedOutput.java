@@ -47,12 +47,11 @@ final class TimedOutput extends OutputStream {
     unused =
         inTime
             .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
-            .thenAccept(
-                done -> {
-                  if (!done) {
-                    Thread.startVirtualThread(() -> overdue(written, timeouts));
-                  }
-                });
+            .thenAccept(done -> {
+              if (!done) {
+                Thread.startVirtualThread(() -> overdue(written, timeouts));
+              }
+            });
   }
 
   private void overdue(CompletableFuture<Boolean> written, int timeouts) {

@@ -55,21 +55,18 @@ public final class Columns {
     int index = first(i -> (isTimeName(i) && isNumericTime(i)) || isDate(i));
     if (index == NONE) {
       index =
-          first(
-              i ->
-                  table.mostly(i, TimeColumn::isEpoch)
-                      && (isMonotonic(i)
-                          || (i == 0
-                              && Arrays.stream(numbers(i)).allMatch(n -> n >= EPOCH_OF_2001))));
+          first(i ->
+              table.mostly(i, TimeColumn::isEpoch)
+                  && (isMonotonic(i)
+                      || (i == 0 && Arrays.stream(numbers(i)).allMatch(n -> n >= EPOCH_OF_2001))));
     }
     // Times that cannot be read must end in an error, not in a series without times.
     return index != NONE
         ? index
-        : first(
-            i ->
-                table.kind(i) == CellKind.TEXT
-                    && (ColumnName.TIME.matches(table.name(i))
-                        || table.mostly(i, DATE_LIKE.asMatchPredicate())));
+        : first(i ->
+            table.kind(i) == CellKind.TEXT
+                && (ColumnName.TIME.matches(table.name(i))
+                    || table.mostly(i, DATE_LIKE.asMatchPredicate())));
   }
 
   private boolean isDate(int column) {
@@ -133,14 +130,11 @@ public final class Columns {
         candidates.stream()
             .filter(i -> table.kind(i) == CellKind.NUMBER)
             .findFirst()
-            .or(
-                () ->
-                    candidates.stream()
-                        .filter(
-                            i ->
-                                table.kind(i) == CellKind.MISSING
-                                    && !table.name(i).startsWith("column "))
-                        .findFirst())
+            .or(() ->
+                candidates.stream()
+                    .filter(i ->
+                        table.kind(i) == CellKind.MISSING && !table.name(i).startsWith("column "))
+                    .findFirst())
             .orElse(candidates.getFirst());
     List<Integer> others =
         candidates.stream()

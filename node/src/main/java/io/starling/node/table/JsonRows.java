@@ -162,12 +162,11 @@ final class JsonRows implements RowSource {
       throws InputException {
     long millis =
         TimeColumn.parse(String.valueOf(time))
-            .orElseThrow(
-                () ->
-                    new InputException(
-                        file,
-                        label,
-                        Table.quoted(String.valueOf(time)) + " is not an unambiguous time"));
+            .orElseThrow(() ->
+                new InputException(
+                    file,
+                    label,
+                    Table.quoted(String.valueOf(time)) + " is not an unambiguous time"));
     times.add(millis);
     series
         .computeIfAbsent(id, unused -> new Series(label, new HashMap<>()))

@@ -139,9 +139,8 @@ final class Layout {
 
   private static boolean isUnits(Row row) {
     return row.cells().stream()
-        .allMatch(
-            cell ->
-                cell.matches("|-+|UTC|\\(.*\\)|\\[.*]")
-                    || (Unit.of(cell) != null && !ColumnName.COUNT.matches(cell)));
+        .allMatch(cell ->
+            cell.matches("|-+|UTC|\\(.*\\)|\\[.*]")
+                || (Unit.of(cell) != null && !ColumnName.COUNT.matches(cell)));
   }
 }

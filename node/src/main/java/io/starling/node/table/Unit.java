@@ -48,9 +48,8 @@ record Unit(String symbol, String dimension, double factor, boolean multiplier) 
             "iops",
             "req",
             "requests")) {
-      multipliers.forEach(
-          (prefix, factor) ->
-              units.put(prefix + rate, new Unit(prefix + rate, rate, factor, true)));
+      multipliers.forEach((prefix, factor) ->
+          units.put(prefix + rate, new Unit(prefix + rate, rate, factor, true)));
     }
     // A bare B is bytes: this replaces the billion above.
     Map<String, Double> sizes =
@@ -58,9 +57,8 @@ record Unit(String symbol, String dimension, double factor, boolean multiplier) 
             "", 1.0, "k", 1e3, "K", 1e3, "M", 1e6, "G", 1e9, "T", 1e12, "Ki", 0x1p10, "Mi", 0x1p20,
             "Gi", 0x1p30, "Ti", 0x1p40);
     for (String base : List.of("B", "B/s", "Bps", "b", "b/s", "bps", "Hz")) {
-      sizes.forEach(
-          (prefix, factor) ->
-              units.put(prefix + base, new Unit(prefix + base, base, factor, false)));
+      sizes.forEach((prefix, factor) ->
+          units.put(prefix + base, new Unit(prefix + base, base, factor, false)));
     }
     Map.of(
             "ns",
@@ -77,12 +75,11 @@ record Unit(String symbol, String dimension, double factor, boolean multiplier) 
             3600e9,
             "day days",
             86400e9)
-        .forEach(
-            (symbols, nanos) -> {
-              for (String symbol : symbols.split(" ", -1)) {
-                units.put(symbol, new Unit(symbol, "time", nanos, false));
-              }
-            });
+        .forEach((symbols, nanos) -> {
+          for (String symbol : symbols.split(" ", -1)) {
+            units.put(symbol, new Unit(symbol, "time", nanos, false));
+          }
+        });
     List.of("%", "°C", "°F")
         .forEach(symbol -> units.put(symbol, new Unit(symbol, symbol, 1, true)));
     return units;

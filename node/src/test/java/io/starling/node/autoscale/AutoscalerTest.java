@@ -62,10 +62,9 @@ class AutoscalerTest {
   private NodeAnswer answer(String self) {
     List<NodeReport> reports =
         nodes.keySet().stream()
-            .map(
-                id ->
-                    new NodeReport(
-                        id, id, 1, 2, 3, 4, id.substring(0, 1), nodes.get(id), 0, 0, 0, 0, 0, null))
+            .map(id ->
+                new NodeReport(
+                    id, id, 1, 2, 3, 4, id.substring(0, 1), nodes.get(id), 0, 0, 0, 0, 0, null))
             .toList();
     return new NodeAnswer(
         new StatusReport(

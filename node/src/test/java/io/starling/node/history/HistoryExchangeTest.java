@@ -66,12 +66,11 @@ class HistoryExchangeTest {
       for (Configuration each : known) {
         observe(each);
       }
-      exchanges.forEach(
-          (node, exchange) -> {
-            if (!dead.contains(node)) {
-              exchange.tick(known, now);
-            }
-          });
+      exchanges.forEach((node, exchange) -> {
+        if (!dead.contains(node)) {
+          exchange.tick(known, now);
+        }
+      });
       while (!onTheWay.isEmpty()) {
         onTheWay.removeFirst().run();
       }

@@ -83,11 +83,10 @@ class CountsOnNodesTest {
     singly(
         client,
         commands.stream()
-            .map(
-                command ->
-                    command
-                        .replace("GET ", "EVAL_RO \"return redis.call('get', KEYS[1])\" 1 ")
-                        .replace("SET ", "EVAL \"return redis.call('set', KEYS[1], ARGV[1])\" 1 "))
+            .map(command ->
+                command
+                    .replace("GET ", "EVAL_RO \"return redis.call('get', KEYS[1])\" 1 ")
+                    .replace("SET ", "EVAL \"return redis.call('set', KEYS[1], ARGV[1])\" 1 "))
             .toList());
   }
 
@@ -195,11 +194,10 @@ class CountsOnNodesTest {
   private static String keyOf(SegmentReport segment) {
     return IntStream.range(0, 10_000)
         .mapToObj(number -> "key" + number)
-        .filter(
-            key -> {
-              int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
-              return segment.firstSlot() <= slot && slot <= segment.lastSlot();
-            })
+        .filter(key -> {
+          int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
+          return segment.firstSlot() <= slot && slot <= segment.lastSlot();
+        })
         .findFirst()
         .orElseThrow();
   }

@@ -70,16 +70,15 @@ class LiveImportIT {
 
   private void copiesThroughABrokenLink() throws IOException {
     LiveImport.Summary summary =
-        follow(
-            () -> {
-              assertThrows(IOException.class, () -> run(target, "set early 1"));
-              run(
-                  source,
-                  "flushall;select 2;set gone 1;flushdb;set extended 1 px 300;persist extended;blpop nothing 0.3;client kill type replica;"
-                      + "multi;incr n;rpush l a b;lmove l m left left;hset h f v;exec;sadd s a b;spop s;zadd z 1 a;pfadd p a;pfcount p;expire h 1000;"
-                      + "xadd x maxlen ~ 5 limit 9 * f v;xgroup create x g 0;xreadgroup group g c streams x >;swapdb 0 2;set other 1;"
-                      + "function load #!lua\tname=l\nredis.register_function('f',function()return(7)end)");
-            });
+        follow(() -> {
+          assertThrows(IOException.class, () -> run(target, "set early 1"));
+          run(
+              source,
+              "flushall;select 2;set gone 1;flushdb;set extended 1 px 300;persist extended;blpop nothing 0.3;client kill type replica;"
+                  + "multi;incr n;rpush l a b;lmove l m left left;hset h f v;exec;sadd s a b;spop s;zadd z 1 a;pfadd p a;pfcount p;expire h 1000;"
+                  + "xadd x maxlen ~ 5 limit 9 * f v;xgroup create x g 0;xreadgroup group g c streams x >;swapdb 0 2;set other 1;"
+                  + "function load #!lua\tname=l\nredis.register_function('f',function()return(7)end)");
+        });
     assertEquals(0, summary.differences(), notices::toString);
     assertEquals("1", run(target, "get extended"));
     assertEquals("2", run(target, "incr n"));
@@ -90,15 +89,14 @@ class LiveImportIT {
 
   private void namesEachKindOfDifference() throws IOException {
     LiveImport.Summary summary =
-        follow(
-            () -> {
-              String owner = run(target, "config get import-hold");
-              run(
-                  target,
-                  "client setname "
-                      + owner
-                      + ";del n;set extra 1;set l a;persist h;zadd z 2 a;pfadd p b");
-            });
+        follow(() -> {
+          String owner = run(target, "config get import-hold");
+          run(
+              target,
+              "client setname "
+                  + owner
+                  + ";del n;set extra 1;set l a;persist h;zadd z 2 a;pfadd p b");
+        });
     assertEquals(6, summary.differences());
     assertEquals(
         List.of(

@@ -53,15 +53,9 @@ class LoadBalancersIT {
     balancers.add(RealBalancer.nginx(directory));
     String reload =
         "--reload='%s' -c '%s' -s reload".formatted(nginx, directory.resolve("nginx.conf"));
-    background.execute(
-        () ->
-            watcher.run(
-                new NginxUpstreamCommand(),
-                admin,
-                output,
-                reload,
-                "--watch",
-                "--reweight-interval=1"));
+    background.execute(() ->
+        watcher.run(
+            new NginxUpstreamCommand(), admin, output, reload, "--watch", "--reweight-interval=1"));
     for (RealNode node : nodes) {
       awaitShare(node, share -> share >= 28);
     }

@@ -43,11 +43,10 @@ class OperatorLifeTest {
                     .orElseThrow())
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(out))
-            .setExecutionExceptionHandler(
-                (failure, line, parsed) -> {
-                  out.append(failure.getMessage());
-                  return 1;
-                });
+            .setExecutionExceptionHandler((failure, line, parsed) -> {
+              out.append(failure.getMessage());
+              return 1;
+            });
     return command.execute(
         Stream.concat(Stream.of("--admin", node.admin().toString()), Arrays.stream(more))
             .toArray(String[]::new));
@@ -92,9 +91,8 @@ class OperatorLifeTest {
         assertEquals("v", client.get("k"));
       }
       try (RealNode again = first.join(data.resolve("3"), QUICK)) { // the same data, on other ports
-        first.await(
-            report ->
-                report.nodes().size() == 3 && seen(again, report).health() == NodeHealth.DRAINED);
+        first.await(report ->
+            report.nodes().size() == 3 && seen(again, report).health() == NodeHealth.DRAINED);
         String id = idOf(again, first);
         assertEquals(0, run(first, "drain", id, "--undo"), out::toString);
         again.awaitReady(3);

@@ -65,9 +65,9 @@ class PrometheusQueryIT {
     Files.writeString(
         data.resolve("web.yml"),
         """
-      tls_server_config: {cert_file: '%s', key_file: '%s'}
-      basic_auth_users: {ann: '$2b$04$ToDisL5jPRKtRn64/ZWQ1egSOZCSZ6N1ymmQwqoh9sPxKIXRbfXOS'}
-      """
+        tls_server_config: {cert_file: '%s', key_file: '%s'}
+        basic_auth_users: {ann: '$2b$04$ToDisL5jPRKtRn64/ZWQ1egSOZCSZ6N1ymmQwqoh9sPxKIXRbfXOS'}
+        """
             .formatted(certificates.certificate(), certificates.key()));
     Files.writeString(data.resolve("prometheus.yml"), "");
     Files.writeString(data.resolve("password"), PASSWORD + "\r\n");
@@ -187,10 +187,9 @@ class PrometheusQueryIT {
             "TLS failed",
             "--prometheus=https://" + prometheus.address(),
             "path prefix")
-        .forEach(
-            (option, cause) -> {
-              Screen screen = run(1, new ForecastCommand(), option);
-              assertTrue(screen.err.toString().contains(cause), screen::toString);
-            });
+        .forEach((option, cause) -> {
+          Screen screen = run(1, new ForecastCommand(), option);
+          assertTrue(screen.err.toString().contains(cause), screen::toString);
+        });
   }
 }

@@ -53,9 +53,8 @@ class RateEventIT {
       assertEquals("too_few_nodes", report.warnings().getFirst().code());
       assertTrue(event(node, add).contains("Warning: Too few nodes"));
       assertTrue(event(node, "").contains("+200.0 M"));
-      node.await(
-          status ->
-              status.nodes().getFirst().load().ahead().stream().anyMatch(each -> each.cpu() > 50));
+      node.await(status ->
+          status.nodes().getFirst().load().ahead().stream().anyMatch(each -> each.cpu() > 50));
     }
   }
 

@@ -300,11 +300,10 @@ public final class WriteBehind {
       }
     } else if (!awaitsSync && isUrgent()) {
       awaitsSync = true;
-      disk.sync(
-          () -> {
-            awaitsSync = false;
-            step();
-          });
+      disk.sync(() -> {
+        awaitsSync = false;
+        step();
+      });
     }
   }
 
@@ -409,11 +408,10 @@ public final class WriteBehind {
   private void stepLater() {
     if (!awaitsTurn && !stopped) {
       awaitsTurn = true;
-      disk.later(
-          () -> {
-            awaitsTurn = false;
-            step();
-          });
+      disk.later(() -> {
+        awaitsTurn = false;
+        step();
+      });
     }
   }
 

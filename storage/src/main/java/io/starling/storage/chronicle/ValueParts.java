@@ -42,12 +42,11 @@ final class ValueParts {
     for (long id : live) {
       nextId = Math.max(nextId, id + 1);
     }
-    table.retain(
-        entry -> {
-          long id = idOf(entry.key());
-          nextId = Math.max(nextId, id + 1);
-          return live.contains(id);
-        });
+    table.retain(entry -> {
+      long id = idOf(entry.key());
+      nextId = Math.max(nextId, id + 1);
+      return live.contains(id);
+    });
   }
 
   private static long idOf(Data<byte[]> key) {

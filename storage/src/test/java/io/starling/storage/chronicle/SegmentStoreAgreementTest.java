@@ -180,12 +180,9 @@ final class SegmentStoreAgreementTest {
     Arbitrary<Integer> firstKeys = Arbitraries.integers().between(0, 60);
     Arbitrary<Step> smallRuns =
         Combinators.combine(keyLengths, firstKeys, Arbitraries.integers().between(1, 12))
-            .flatAs(
-                (keyLength, first, count) ->
-                    Combinators.combine(valueLengths, Arbitraries.of(true, false))
-                        .as(
-                            (length, expires) ->
-                                new PutRun(keyLength, first, count, length, expires)));
+            .flatAs((keyLength, first, count) ->
+                Combinators.combine(valueLengths, Arbitraries.of(true, false))
+                    .as((length, expires) -> new PutRun(keyLength, first, count, length, expires)));
     Arbitrary<Step> longRuns =
         Combinators.combine(Arbitraries.integers().between(1, 4_000), valueLengths)
             .as((count, length) -> new PutRun(16, 0, count, length % 500, false));

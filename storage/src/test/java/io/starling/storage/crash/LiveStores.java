@@ -163,11 +163,10 @@ final class LiveStores implements AutoCloseable {
     for (long n = 1; n <= to; n++) {
       if (RandomWrites.number(n) instanceof Written(int segment, Write.Put put)) {
         put.entries()
-            .forEach(
-                keyed ->
-                    all.computeIfAbsent(segment, any -> new TreeMap<>())
-                        .computeIfAbsent(keyed.key(), any -> new ArrayList<>())
-                        .add(keyed.entry()));
+            .forEach(keyed ->
+                all.computeIfAbsent(segment, any -> new TreeMap<>())
+                    .computeIfAbsent(keyed.key(), any -> new ArrayList<>())
+                    .add(keyed.entry()));
       }
     }
     return all;

@@ -312,14 +312,13 @@ final class EntryFinderTest {
   }
 
   private void assertHolds(Map<String, byte[]> held) {
-    held.forEach(
-        (key, value) -> {
-          assertTrue(found(key), key);
-          byte[] read = new byte[finder.valueLength()];
-          finder.read(0, read, 0, read.length);
-          assertArrayEquals(value, read, key);
-          assertArrayEquals(value, map.get(keyOf(key)), key);
-        });
+    held.forEach((key, value) -> {
+      assertTrue(found(key), key);
+      byte[] read = new byte[finder.valueLength()];
+      finder.read(0, read, 0, read.length);
+      assertArrayEquals(value, read, key);
+      assertArrayEquals(value, map.get(keyOf(key)), key);
+    });
     assertEquals(held.size(), map.size());
   }
 

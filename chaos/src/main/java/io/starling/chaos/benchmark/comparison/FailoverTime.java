@@ -34,7 +34,8 @@ record FailoverTime(Comparison comparison, int kills) implements Part {
     **Failover**, as in `starling survive --mode port1 --with-secret --count %d`. No acknowledged \
     write was lost, and the history is linearizable.
 
-    %s"""
+    %s\
+    """
         .formatted(kills, table.markdown());
   }
 }

@@ -42,7 +42,8 @@ record Footprint(RedisProducts products) implements Part {
     memory after filling, or in directory size after a clean stop, minus %d B of payload per entry. \
     It includes the journal and preallocated space. Restart time runs from process start to readiness.
 
-    %s"""
+    %s\
+    """
         .formatted(ENTRIES, KEY_BYTES, Task.VALUE_BYTES, PAYLOAD_BYTES, table.markdown());
   }
 

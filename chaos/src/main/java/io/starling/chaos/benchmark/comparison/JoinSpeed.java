@@ -48,7 +48,8 @@ record JoinSpeed(Comparison comparison, int rounds, int entries) {
     %s
     The same with %,d entries, which shows the fixed cost of a join:
 
-    %s"""
+    %s\
+    """
         .formatted(
             entries,
             Growth.VALUE_BYTES,

@@ -79,7 +79,8 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
           %d cluster clients send %.0f %% of their closed-loop peak of %,.0f requests/s, half of them \
           writes. Latency counts from when a request was due.
 
-          %s"""
+          %s\
+          """
               .formatted(clients.clients(), 100 * loadShare, peak, run.table());
       return new Loaded(join, text);
     }

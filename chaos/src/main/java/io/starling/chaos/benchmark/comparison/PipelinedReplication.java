@@ -61,7 +61,8 @@ record PipelinedReplication(Comparison comparison, int rounds) implements Part {
     the last %d rounds.
 
     %s
-    Warm, Starling has %s times the throughput of %s (median of the rounds' ratios). %s"""
+    Warm, Starling has %s times the throughput of %s (median of the rounds' ratios). %s\
+    """
         .formatted(
             rounds,
             REQUESTS,

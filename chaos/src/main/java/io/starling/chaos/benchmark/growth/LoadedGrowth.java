@@ -54,9 +54,10 @@ public final class LoadedGrowth {
     String sessions = oneSession ? "one Linux session" : "separate Linux sessions";
     report(
         """
-    Cluster clients use %,d entries of %d B, with 50 %% writes, at **%.0f %% of peak throughput**. \
-    Latency is measured from when a request was due. Clients and nodes share the machine, in %s. \
-    A second that partly overlaps the moves counts towards the moves.""",
+        Cluster clients use %,d entries of %d B, with 50 %% writes, at **%.0f %% of peak throughput**. \
+        Latency is measured from when a request was due. Clients and nodes share the machine, in %s. \
+        A second that partly overlaps the moves counts towards the moves.\
+        """,
         clients.keyCount(), clients.valueBytes(), 100 * loadShare, sessions);
     measureJoin(calibrate("A fourth node joins three."));
     cluster.pauseMoves();

@@ -105,17 +105,16 @@ public final class PhasedRun implements AutoCloseable {
             ">p99 ÷ before",
             ">errors");
     double p99Before = phases.firstEntry().getValue().millis(99);
-    phases.forEach(
-        (name, phase) ->
-            table.row(
-                name,
-                fixed(phase.seconds(), 0),
-                fixed(phase.perSecond(), 0),
-                fixed(phase.millis(50), 2),
-                fixed(phase.millis(99), 2),
-                fixed(phase.millis(99.9), 2),
-                fixed(phase.millis(99) / p99Before, 2),
-                errors(phase.errors(), CallError::code)));
+    phases.forEach((name, phase) ->
+        table.row(
+            name,
+            fixed(phase.seconds(), 0),
+            fixed(phase.perSecond(), 0),
+            fixed(phase.millis(50), 2),
+            fixed(phase.millis(99), 2),
+            fixed(phase.millis(99.9), 2),
+            fixed(phase.millis(99) / p99Before, 2),
+            errors(phase.errors(), CallError::code)));
     return table.markdown();
   }
 

@@ -50,9 +50,10 @@ public final class WrittenMoves {
       return String.format(
           Locale.ROOT,
           """
-    **Moving the segments that receive all writes.** %d pipelining clients write to %,d keys in \
-    %d segments at %,d/s, 70 %% of their closed-loop peak of %,.0f/s (pipeline %d). All these \
-    segments are then moved at once to a new, empty node: %s""",
+          **Moving the segments that receive all writes.** %d pipelining clients write to %,d keys in \
+          %d segments at %,d/s, 70 %% of their closed-loop peak of %,.0f/s (pipeline %d). All these \
+          segments are then moved at once to a new, empty node: %s\
+          """,
           CLIENTS,
           numbers.length,
           segments.size(),

@@ -50,7 +50,8 @@ public record ScaleBenchmark(
     **Scale.** One run of each size on three nodes, with 16 B keys and %d B values. Throughput is \
     that of cluster clients at pipeline %d, for %d s after a warm-up of %d s.
 
-    %s%s"""
+    %s%s\
+    """
         .formatted(
             Growth.VALUE_BYTES,
             ScaleRun.PIPELINE,
@@ -65,13 +66,12 @@ public record ScaleBenchmark(
         new Table(
             Stream.concat(Stream.of("<figure"), cases.stream().map(size -> ">" + size))
                 .toArray(String[]::new));
-    rows.forEach(
-        (name, values) ->
-            table.row(
-                Stream.concat(
-                        Stream.of(name),
-                        cases.stream().map(size -> values.getOrDefault(size, "failed")))
-                    .toArray()));
+    rows.forEach((name, values) ->
+        table.row(
+            Stream.concat(
+                    Stream.of(name),
+                    cases.stream().map(size -> values.getOrDefault(size, "failed")))
+                .toArray()));
     return table.markdown();
   }
 }

@@ -8,9 +8,8 @@ public record Goal(String name, String found, boolean held) {
   /** Formats goals, each on a new line. */
   public static String lines(List<Goal> goals) {
     return goals.stream()
-        .map(
-            goal ->
-                "%n%s  %s: %s".formatted(goal.held ? "met   " : "MISSED", goal.name, goal.found))
+        .map(goal ->
+            "%n%s  %s: %s".formatted(goal.held ? "met   " : "MISSED", goal.name, goal.found))
         .collect(Collectors.joining());
   }
 }

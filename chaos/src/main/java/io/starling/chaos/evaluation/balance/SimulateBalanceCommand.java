@@ -71,12 +71,11 @@ public final class SimulateBalanceCommand implements Callable<Integer> {
     }
     BalanceReport report =
         new Staging(scenario, nodes, segments, minutes, simulation.seed(), simulation.policy())
-            .play(
-                minute -> {
-                  if (slow) {
-                    simulation.note("Simulated minute " + minute);
-                  }
-                });
+            .play(minute -> {
+              if (slow) {
+                simulation.note("Simulated minute " + minute);
+              }
+            });
     simulation.print(report, BalanceText.of(report), BalancePicture.of(report));
     return report.held() ? 0 : 1;
   }

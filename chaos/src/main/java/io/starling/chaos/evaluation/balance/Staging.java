@@ -149,20 +149,19 @@ final class Staging {
     leaver.held.forEach(segment -> present.put(segment.number, segment.configuration.members()));
     new PlacementRule<>(InitialPlacement.REPLICAS, NodeId::low)
         .desired(present, live, List.of(leaver.id), sites)
-        .forEach(
-            (number, desired) -> {
-              ModelSegment segment = stage.cluster.segments().get(number);
-              NodeId primary = segment.configuration.primary();
-              Placement<NodeId> to =
-                  desired.members().contains(primary)
-                      ? new Placement<>(primary, desired.members())
-                      : desired;
-              MigrationRequest request = new MigrationRequest(to, MoveKind.DRAIN, segment.bytes);
-              segment
-                  .configuration
-                  .members()
-                  .forEach(member -> stage.run.driver(member).require(number, request));
-            });
+        .forEach((number, desired) -> {
+          ModelSegment segment = stage.cluster.segments().get(number);
+          NodeId primary = segment.configuration.primary();
+          Placement<NodeId> to =
+              desired.members().contains(primary)
+                  ? new Placement<>(primary, desired.members())
+                  : desired;
+          MigrationRequest request = new MigrationRequest(to, MoveKind.DRAIN, segment.bytes);
+          segment
+              .configuration
+              .members()
+              .forEach(member -> stage.run.driver(member).require(number, request));
+        });
   }
 
   private void evenAtTheEnd(Stage stage) {

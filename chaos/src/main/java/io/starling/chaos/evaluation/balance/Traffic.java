@@ -125,16 +125,15 @@ final class Traffic {
         end(trip);
       }
     }
-    requests.forEach(
-        (segment, request) -> {
-          Configuration from = cluster.segments().get(segment).configuration;
-          Placement<NodeId> to = request.placement();
-          if (from.primary().equals(primary.id)
-              && !(to.primary().equals(primary.id) && to.members().equals(from.members()))
-              && outbound.stream().noneMatch(trip -> trip.from.segment() == segment)) {
-            outbound.add(new Trip(from, request));
-          }
-        });
+    requests.forEach((segment, request) -> {
+      Configuration from = cluster.segments().get(segment).configuration;
+      Placement<NodeId> to = request.placement();
+      if (from.primary().equals(primary.id)
+          && !(to.primary().equals(primary.id) && to.members().equals(from.members()))
+          && outbound.stream().noneMatch(trip -> trip.from.segment() == segment)) {
+        outbound.add(new Trip(from, request));
+      }
+    });
   }
 
   /** Completes the moves that are due. */

@@ -45,13 +45,12 @@ final class RunQueue {
       return CompletableFuture.completedFuture(saved.get());
     }
     CompletableFuture<T> future = new CompletableFuture<>();
-    pending.add(
-        () -> {
-          T result = execute(name, run);
-          store.save(key, result);
-          future.complete(result);
-          return name;
-        });
+    pending.add(() -> {
+      T result = execute(name, run);
+      store.save(key, result);
+      future.complete(result);
+      return name;
+    });
     return future;
   }
 

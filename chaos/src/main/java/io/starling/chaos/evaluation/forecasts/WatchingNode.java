@@ -150,9 +150,8 @@ final class WatchingNode {
   /** In how many of their forecasts the network counts that learns from all of them. */
   long helpedByNetwork() {
     return IntStream.range(0, asked.length)
-        .filter(
-            segment ->
-                foresight.networkShares(segment).values().stream().anyMatch(share -> share > 0))
+        .filter(segment ->
+            foresight.networkShares(segment).values().stream().anyMatch(share -> share > 0))
         .count();
   }
 }

@@ -144,14 +144,13 @@ final class DayCluster implements AutoCloseable {
   /** Likewise; what a node says counts for the time at which it has said it. */
   void askForPrimaries(Schedule schedule) {
     Thread unused =
-        Thread.startVirtualThread(
-            () -> {
-              List<String> primaries =
-                  operator.segments().stream().map(SegmentReport::primary).toList();
-              if (primaries.size() == load.segments()) {
-                placements.add(schedule.played(System.nanoTime()), primaries);
-              }
-            });
+        Thread.startVirtualThread(() -> {
+          List<String> primaries =
+              operator.segments().stream().map(SegmentReport::primary).toList();
+          if (primaries.size() == load.segments()) {
+            placements.add(schedule.played(System.nanoTime()), primaries);
+          }
+        });
   }
 
   /** What the day was like that began then. Data and logs are kept unless it comes to this. */

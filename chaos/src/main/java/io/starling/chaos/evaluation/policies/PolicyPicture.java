@@ -40,9 +40,8 @@ final class PolicyPicture {
         outcome.policy().toString(),
         colour(outcome.policy()),
         outcome.periods().stream()
-            .map(
-                period ->
-                    new Point((period.second() - from) / HOUR_SECONDS, value.applyAsDouble(period)))
+            .map(period ->
+                new Point((period.second() - from) / HOUR_SECONDS, value.applyAsDouble(period)))
             .toList());
   }
 

@@ -132,12 +132,11 @@ final class SimulatedForecaster implements Workload {
   @Override
   public List<Prediction> forecast(int segment) {
     return bySegment.get(segment).forecaster().predict(segment, nowMillis).stream()
-        .map(
-            each ->
-                new Prediction(
-                    each.persistence(),
-                    each.offset() / COMMANDS_PER_CORE,
-                    each.deviation() / COMMANDS_PER_CORE))
+        .map(each ->
+            new Prediction(
+                each.persistence(),
+                each.offset() / COMMANDS_PER_CORE,
+                each.deviation() / COMMANDS_PER_CORE))
         .toList();
   }
 }

@@ -27,11 +27,10 @@ final class OracleRule implements Autoscaler.Family {
 
   private static double[] peaks(double[] demand, int minutes) {
     return IntStream.range(0, demand.length)
-        .mapToDouble(
-            now ->
-                Arrays.stream(demand, now + 1, Math.min(demand.length, now + 1 + minutes))
-                    .max()
-                    .orElse(demand[now]))
+        .mapToDouble(now ->
+            Arrays.stream(demand, now + 1, Math.min(demand.length, now + 1 + minutes))
+                .max()
+                .orElse(demand[now]))
         .toArray();
   }
 }

@@ -102,9 +102,8 @@ public final class Operator {
   /** The report of one node, as it tells of itself. */
   public Optional<NodeReport> self(ServerProcess node) {
     return seenBy(node, /* withSegments= */ false)
-        .flatMap(
-            seen ->
-                seen.nodes().stream().filter(each -> each.id().equals(seen.nodeId())).findFirst());
+        .flatMap(seen ->
+            seen.nodes().stream().filter(each -> each.id().equals(seen.nodeId())).findFirst());
   }
 
   /**

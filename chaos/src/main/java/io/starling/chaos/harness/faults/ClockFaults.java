@@ -21,12 +21,11 @@ final class ClockFaults {
     Workload load = scene.load();
     load.expectClocksApart(Duration.ofMinutes(2 * JUMP_MINUTES_MAX));
     Undo end =
-        Repetition.of(
-            () -> {
-              int seconds = 60 * JUMP_MINUTES_MAX;
-              clocks.set(Duration.ofSeconds(scene.random().nextInt(-seconds, seconds)));
-              Thread.sleep(JUMP_PAUSE_MILLIS);
-            });
+        Repetition.of(() -> {
+          int seconds = 60 * JUMP_MINUTES_MAX;
+          clocks.set(Duration.ofSeconds(scene.random().nextInt(-seconds, seconds)));
+          Thread.sleep(JUMP_PAUSE_MILLIS);
+        });
     return () -> {
       end.run();
       clocks.set(Duration.ZERO);

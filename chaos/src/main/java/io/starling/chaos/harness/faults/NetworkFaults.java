@@ -81,13 +81,12 @@ final class NetworkFaults {
     IsolatedNetwork network = scene.network();
     long before = network.hits();
     Undo end =
-        Repetition.of(
-            () -> {
-              network.isolate(List.of(scene.victim()));
-              Thread.sleep(scene.random().nextInt(FLAP_MILLIS_MIN, FLAP_MILLIS_MAX));
-              network.heal();
-              Thread.sleep(scene.random().nextInt(FLAP_MILLIS_MIN, FLAP_MILLIS_MAX));
-            });
+        Repetition.of(() -> {
+          network.isolate(List.of(scene.victim()));
+          Thread.sleep(scene.random().nextInt(FLAP_MILLIS_MIN, FLAP_MILLIS_MAX));
+          network.heal();
+          Thread.sleep(scene.random().nextInt(FLAP_MILLIS_MIN, FLAP_MILLIS_MAX));
+        });
     return untilFelt(
         scene,
         before,

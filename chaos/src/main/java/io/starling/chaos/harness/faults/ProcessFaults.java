@@ -56,13 +56,12 @@ final class ProcessFaults {
   static Undo starve(Scene scene) {
     ServerProcess victim = scene.node();
     Undo end =
-        Repetition.of(
-            () -> {
-              victim.pause();
-              Thread.sleep(STAND_MILLIS);
-              victim.resume();
-              Thread.sleep(RUN_MILLIS);
-            });
+        Repetition.of(() -> {
+          victim.pause();
+          Thread.sleep(STAND_MILLIS);
+          victim.resume();
+          Thread.sleep(RUN_MILLIS);
+        });
     return () -> {
       end.run();
       victim.resume();
@@ -74,13 +73,12 @@ final class ProcessFaults {
     ServerProcess victim = scene.node();
     SplittableRandom random = scene.random();
     Undo end =
-        Repetition.of(
-            () -> {
-              victim.pause();
-              Thread.sleep(random.nextInt(COLLECT_MILLIS_MIN, COLLECT_MILLIS_MAX));
-              victim.resume();
-              Thread.sleep(random.nextInt(COLLECT_MILLIS_MIN));
-            });
+        Repetition.of(() -> {
+          victim.pause();
+          Thread.sleep(random.nextInt(COLLECT_MILLIS_MIN, COLLECT_MILLIS_MAX));
+          victim.resume();
+          Thread.sleep(random.nextInt(COLLECT_MILLIS_MIN));
+        });
     return () -> {
       end.run();
       victim.resume();

@@ -52,21 +52,20 @@ final class Strangers {
 
   static Undo babble(Scene scene) {
     List<Address> ports = scene.node().server().allPorts();
-    return Repetition.of(
-        () -> {
-          SplittableRandom random = scene.random();
-          try (Socket socket = connect(ports.get(random.nextInt(ports.size())))) {
-            OutputStream out = socket.getOutputStream();
-            String beginning = BEGINNINGS.get(random.nextInt(BEGINNINGS.size()));
-            out.write(beginning.getBytes(StandardCharsets.ISO_8859_1));
-            byte[] noise = new byte[random.nextInt(BYTES_MAX)];
-            random.nextBytes(noise);
-            out.write(noise);
-          } catch (IOException refused) {
-            // As it should be.
-          }
-          Thread.sleep(BREATH_MILLIS);
-        });
+    return Repetition.of(() -> {
+      SplittableRandom random = scene.random();
+      try (Socket socket = connect(ports.get(random.nextInt(ports.size())))) {
+        OutputStream out = socket.getOutputStream();
+        String beginning = BEGINNINGS.get(random.nextInt(BEGINNINGS.size()));
+        out.write(beginning.getBytes(StandardCharsets.ISO_8859_1));
+        byte[] noise = new byte[random.nextInt(BYTES_MAX)];
+        random.nextBytes(noise);
+        out.write(noise);
+      } catch (IOException refused) {
+        // As it should be.
+      }
+      Thread.sleep(BREATH_MILLIS);
+    });
   }
 
   /** All its ports, and so many clients that the node turns others away. */

@@ -26,13 +26,12 @@ public final class ParallelTasks {
       for (int i = 0; i < threads; i++) {
         int thread = i;
         running.add(
-            pool.submit(
-                () -> {
-                  for (int number = thread; number < count; number += threads) {
-                    task.run(thread, number);
-                  }
-                  return null;
-                }));
+            pool.submit(() -> {
+              for (int number = thread; number < count; number += threads) {
+                task.run(thread, number);
+              }
+              return null;
+            }));
       }
       for (Future<?> each : running) {
         each.get();

@@ -52,11 +52,11 @@ public final class ClockLibrary {
 
   private String launcher() {
     return """
-        #!/bin/sh
-        export STARLING_CLOCKS='%1$s'
-        export LD_PRELOAD='%1$s/clocks.so'
-        exec '%2$s' -Djnr.ffi.library.path='%1$s' "$@"
-        """
+    #!/bin/sh
+    export STARLING_CLOCKS='%1$s'
+    export LD_PRELOAD='%1$s/clocks.so'
+    exec '%2$s' -Djnr.ffi.library.path='%1$s' "$@"
+    """
         .formatted(directory, OwnProgram.java());
   }
 

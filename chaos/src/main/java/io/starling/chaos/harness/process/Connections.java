@@ -42,11 +42,10 @@ public final class Connections {
       boolean between =
           socket.pid() == pid
               && sockets.stream()
-                  .anyMatch(
-                      end ->
-                          end.pid() == other
-                              && end.port() == socket.peer()
-                              && end.peer() == socket.port());
+                  .anyMatch(end ->
+                      end.pid() == other
+                          && end.port() == socket.peer()
+                          && end.peer() == socket.port());
       if (between) {
         // It says "Invalid argument" for the other family of addresses, and does it all the same.
         HostCommand.end(

@@ -84,11 +84,10 @@ final class HistoryCheckQueue {
   private boolean isClosed(Operation write, StoreClient client, int triesMax) {
     String key = write.keys().getFirst();
     Optional<Operation> read = insist(new Call.Read(key), client, triesMax).map(Bulk::asWritten);
-    read.ifPresent(
-        found -> {
-          hear(List.of(write), List.of(found));
-          Optional<Operation> unused = insist(new Call.Delete(key), client, triesMax);
-        });
+    read.ifPresent(found -> {
+      hear(List.of(write), List.of(found));
+      Optional<Operation> unused = insist(new Call.Delete(key), client, triesMax);
+    });
     return read.isPresent();
   }
 

@@ -15,11 +15,10 @@ record Lapse(long from, long until) {
   /** Whether something of this may have been forgotten. */
   boolean concerns(List<Operation> operations) {
     return operations.stream()
-        .anyMatch(
-            operation ->
-                operation.happened()
-                    && operation.completedAt() - from >= 0
-                    && operation.invokedAt() - until < 0);
+        .anyMatch(operation ->
+            operation.happened()
+                && operation.completedAt() - from >= 0
+                && operation.invokedAt() - until < 0);
   }
 
   /** What was known at the blow: an order must explain that, whatever became of it. */

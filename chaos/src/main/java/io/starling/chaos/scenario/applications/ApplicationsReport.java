@@ -29,13 +29,12 @@ public record ApplicationsReport(
   @Override
   public String text() {
     TextTable table = new TextTable("<WORKLOAD", ">APPLIED", ">NOT APPLIED", ">UNKNOWN");
-    workloads.forEach(
-        row ->
-            table.row(
-                row.name(),
-                Long.toString(row.applied()),
-                Long.toString(row.notApplied()),
-                Long.toString(row.unknown())));
+    workloads.forEach(row ->
+        table.row(
+            row.name(),
+            Long.toString(row.applied()),
+            Long.toString(row.notApplied()),
+            Long.toString(row.unknown())));
     return "%s%n%d kills, %d pauses, %d moves; all keys readable within %d ms of each failover%n%s%n%s"
         .formatted(
             table,

@@ -115,13 +115,12 @@ final class ApplicationsRun {
         moves,
         lockWaitMillisMax,
         applications.stream()
-            .map(
-                each ->
-                    new ApplicationsReport.Row(
-                        each.tag(),
-                        each.count(Fate.APPLIED),
-                        each.count(Fate.NOT_APPLIED),
-                        each.count(Fate.UNKNOWN)))
+            .map(each ->
+                new ApplicationsReport.Row(
+                    each.tag(),
+                    each.count(Fate.APPLIED),
+                    each.count(Fate.NOT_APPLIED),
+                    each.count(Fate.UNKNOWN)))
             .toList(),
         violations);
   }

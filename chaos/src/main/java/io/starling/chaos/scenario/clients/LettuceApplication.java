@@ -52,16 +52,15 @@ final class LettuceApplication implements Application {
     RedisCommands<String, String> redis = client.connect().sync();
     return Thread.ofPlatform()
         .daemon()
-        .start(
-            () -> {
-              try {
-                while (!finished) {
-                  attempt(step, redis);
-                }
-              } catch (InterruptedException closed) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .start(() -> {
+          try {
+            while (!finished) {
+              attempt(step, redis);
+            }
+          } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   private void attempt(Step step, RedisCommands<String, String> redis) throws InterruptedException {

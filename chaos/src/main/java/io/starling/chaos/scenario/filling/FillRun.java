@@ -120,12 +120,11 @@ final class FillRun {
       SegmentReport next =
           Collections.min(
               left,
-              Comparator.<SegmentReport>comparingLong(
-                      each ->
-                          chosen.stream()
-                              .flatMap(other -> other.members().stream())
-                              .filter(each.members()::contains)
-                              .count())
+              Comparator.<SegmentReport>comparingLong(each ->
+                      chosen.stream()
+                          .flatMap(other -> other.members().stream())
+                          .filter(each.members()::contains)
+                          .count())
                   .thenComparing(each -> !each.primary().equals(node)));
       left.remove(next);
       chosen.add(next);

@@ -65,10 +65,9 @@ public record ClusterReport(
   List<String> comparisons() {
     return phases.stream()
         .filter(phase -> phase.seconds() == off.seconds())
-        .map(
-            phase ->
-                "%s: %,d requests failed in %d s, and %,d with moves off."
-                    .formatted(phase.phase(), phase.failed(), phase.seconds(), off.failed()))
+        .map(phase ->
+            "%s: %,d requests failed in %d s, and %,d with moves off."
+                .formatted(phase.phase(), phase.failed(), phase.seconds(), off.failed()))
         .toList();
   }
 

@@ -36,17 +36,15 @@ final class Casting {
   Optional<Parties> draw(boolean roleOnly, Optional<ServerProcess> wanted) {
     List<Parties> possible = new ArrayList<>();
     for (SegmentReport segment : operator.segments()) {
-      byId.forEach(
-          (id, target) -> {
-            boolean fits =
-                segment.members().contains(id) == roleOnly
-                    && !id.equals(segment.primary())
-                    && wanted.map(target::equals).orElse(true);
-            if (fits) {
-              third(segment, id)
-                  .ifPresent(third -> possible.add(parties(segment, id, target, third)));
-            }
-          });
+      byId.forEach((id, target) -> {
+        boolean fits =
+            segment.members().contains(id) == roleOnly
+                && !id.equals(segment.primary())
+                && wanted.map(target::equals).orElse(true);
+        if (fits) {
+          third(segment, id).ifPresent(third -> possible.add(parties(segment, id, target, third)));
+        }
+      });
     }
     return possible.isEmpty()
         ? Optional.empty()

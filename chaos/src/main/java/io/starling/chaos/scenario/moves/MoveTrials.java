@@ -254,10 +254,9 @@ final class MoveTrials {
   private boolean isUnderWay(int segment) {
     return operator.nodes().stream()
         .flatMap(node -> node.load().moves().stream())
-        .anyMatch(
-            move ->
-                move.segment() == segment
-                    && !move.phase().equals(MigrationFault.word(MovePhase.PROBATION)));
+        .anyMatch(move ->
+            move.segment() == segment
+                && !move.phase().equals(MigrationFault.word(MovePhase.PROBATION)));
   }
 
   private static End end(Parties parties, SegmentReport now, boolean roleOnly) {

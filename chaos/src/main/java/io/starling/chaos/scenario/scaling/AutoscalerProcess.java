@@ -115,12 +115,8 @@ final class AutoscalerProcess implements AutoCloseable {
     if (Files.exists(pid)) {
       ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
           .filter(ProcessHandle::destroyForcibly)
-          .ifPresent(
-              spare ->
-                  spare
-                      .onExit()
-                      .completeOnTimeout(spare, EXIT_SECONDS_MAX, TimeUnit.SECONDS)
-                      .join());
+          .ifPresent(spare ->
+              spare.onExit().completeOnTimeout(spare, EXIT_SECONDS_MAX, TimeUnit.SECONDS).join());
     }
   }
 }

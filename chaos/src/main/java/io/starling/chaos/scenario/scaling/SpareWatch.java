@@ -70,10 +70,9 @@ final class SpareWatch implements PacedLoad.Sender {
         spare.map(NodeReport::primaries).orElse(0),
         nodes.stream().mapToInt(NodeReport::primaries).sum() / ReplayCluster.NODES_MAX,
         ScaleReport.fetch(admin)
-            .map(
-                advice ->
-                    "%d (%s, lead %d s)"
-                        .formatted(advice.needed(), advice.reason(), advice.leadSeconds()))
+            .map(advice ->
+                "%d (%s, lead %d s)"
+                    .formatted(advice.needed(), advice.reason(), advice.leadSeconds()))
             .orElse("none"));
   }
 }

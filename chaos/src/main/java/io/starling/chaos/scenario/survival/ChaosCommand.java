@@ -174,9 +174,8 @@ public final class ChaosCommand extends ScenarioCommand {
     }
     TextTable own = new TextTable("<scenario", "<description");
     spec.subcommands()
-        .forEach(
-            (name, command) ->
-                own.row(name, String.join(" ", command.getCommandSpec().usageMessage().header())));
+        .forEach((name, command) ->
+            own.row(name, String.join(" ", command.getCommandSpec().usageMessage().header())));
     return states
         + "\n"
         + faults

@@ -161,18 +161,17 @@ final class Leaks {
 
   private static List<Double> growths(SortedMap<Long, List<Sample>> ofNode, Thing thing) {
     List<Double> growths = new ArrayList<>();
-    ofNode.forEach(
-        (run, samples) -> {
-          if ((run == ALL) != (thing == Thing.DISK)) {
-            return;
-          }
-          // A process grows until it has done everything once.
-          for (int i = 2; i < samples.size(); i++) {
-            for (Sample earlier : samples.subList(1, i)) {
-              growths.add(samples.get(i).perRound(earlier, thing));
-            }
-          }
-        });
+    ofNode.forEach((run, samples) -> {
+      if ((run == ALL) != (thing == Thing.DISK)) {
+        return;
+      }
+      // A process grows until it has done everything once.
+      for (int i = 2; i < samples.size(); i++) {
+        for (Sample earlier : samples.subList(1, i)) {
+          growths.add(samples.get(i).perRound(earlier, thing));
+        }
+      }
+    });
     return growths;
   }
 

@@ -27,9 +27,8 @@ final class NodeReader implements AutoCloseable {
         Thread.ofPlatform()
             .daemon()
             .name("reader-" + node.name())
-            .start(
-                () ->
-                    run(node, stored, timeout, error -> failed.accept(node.name() + ": " + error)));
+            .start(() ->
+                run(node, stored, timeout, error -> failed.accept(node.name() + ": " + error)));
   }
 
   private static void run(

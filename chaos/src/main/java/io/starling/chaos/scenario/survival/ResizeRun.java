@@ -183,20 +183,15 @@ final class ResizeRun {
       throws IOException, InterruptedException {
     List<ServerProcess> members = cluster.members();
     Predicate<StatusReport> reached =
-        state.and(
-            status ->
-                status.nodes().size() == members.size() && status.totals().underReplicated() == 0);
+        state.and(status ->
+            status.nodes().size() == members.size() && status.totals().underReplicated() == 0);
     operator.await(
         what,
         STEP_TIMEOUT,
         () ->
             members.stream()
-                .allMatch(
-                    node ->
-                        operator
-                            .seenBy(node, /* withSegments= */ false)
-                            .filter(reached)
-                            .isPresent()));
+                .allMatch(node ->
+                    operator.seenBy(node, /* withSegments= */ false).filter(reached).isPresent()));
   }
 
   private static Check check(Phase phase, WorkloadReport load) {

@@ -140,12 +140,11 @@ record SurvivalReport(
 
   private static List<ErrorCount> errors(WorkloadReport workload) {
     return workload.errors().entrySet().stream()
-        .map(
-            error ->
-                new ErrorCount(
-                    error.getKey().code(),
-                    error.getKey().certain() ? "not applied" : "unknown",
-                    error.getValue()))
+        .map(error ->
+            new ErrorCount(
+                error.getKey().code(),
+                error.getKey().certain() ? "not applied" : "unknown",
+                error.getValue()))
         .toList();
   }
 

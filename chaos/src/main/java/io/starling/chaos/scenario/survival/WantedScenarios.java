@@ -67,11 +67,10 @@ final class WantedScenarios {
             .toList();
     cluster.provide(named.stream().mapToInt(Scenario::nodesMin).max().orElse(1));
     return all().stream()
-        .filter(
-            scenario ->
-                named.contains(scenario)
-                    || !scenario.needs(Means.ZONES)
-                    || scenario.nodesMin() <= cluster.nodes())
+        .filter(scenario ->
+            named.contains(scenario)
+                || !scenario.needs(Means.ZONES)
+                || scenario.nodesMin() <= cluster.nodes())
         .toList();
   }
 

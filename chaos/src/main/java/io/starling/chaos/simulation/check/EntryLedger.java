@@ -154,15 +154,14 @@ public final class EntryLedger {
   public void lossAccepted(int segment, List<SegmentCopy> surviving) {
     bySegment
         .getOrDefault(segment, new TreeMap<>())
-        .forEach(
-            (key, known) -> {
-              Version held = Version.ZERO;
-              for (SegmentCopy copy : surviving) {
-                EntryHeader header = copy.header(key);
-                held = header == null ? held : later(held, header.version());
-              }
-              known.committed.tailSet(held, false).clear();
-            });
+        .forEach((key, known) -> {
+          Version held = Version.ZERO;
+          for (SegmentCopy copy : surviving) {
+            EntryHeader header = copy.header(key);
+            held = header == null ? held : later(held, header.version());
+          }
+          known.committed.tailSet(held, false).clear();
+        });
   }
 
   /** All disks return to snapshots, of which a majority has the writes up to a version. */

@@ -66,14 +66,11 @@ public final class LeaseLedger {
   public void leads(int segment, long epoch, NodeId primary) {
     primariesOf(segment).put(epoch, primary);
     for (TreeMap<Place, Lease> held : List.of(new TreeMap<>(leases), ofSuccessors)) {
-      held.forEach(
-          (place, lease) -> {
-            if (place.segment == segment
-                && lease.epoch + 1 == epoch
-                && lease.primary.equals(primary)) {
-              counts(place, lease.inNextEpoch());
-            }
-          });
+      held.forEach((place, lease) -> {
+        if (place.segment == segment && lease.epoch + 1 == epoch && lease.primary.equals(primary)) {
+          counts(place, lease.inNextEpoch());
+        }
+      });
     }
   }
 

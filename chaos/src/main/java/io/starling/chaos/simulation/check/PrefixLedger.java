@@ -134,10 +134,9 @@ public final class PrefixLedger {
     writes.stream()
         .skip(1)
         .takeWhile(write -> !(write instanceof Write.Put put && put.setsValue()))
-        .filter(
-            write ->
-                write instanceof Write.Put put
-                    && put.entries().stream().allMatch(each -> isReflected(each, values)))
+        .filter(write ->
+            write instanceof Write.Put put
+                && put.entries().stream().allMatch(each -> isReflected(each, values)))
         .forEach(state::apply);
     return state.values.equals(values);
   }

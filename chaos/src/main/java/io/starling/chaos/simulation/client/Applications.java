@@ -80,9 +80,8 @@ public final class Applications {
     SplittableRandom stalls = random.split();
     cluster
         .stepFaults()
-        .start(
-            (sender, segment, step) ->
-                stalls.nextInt(ONE_STALLED_STEP_IN) == 0 ? stalls.nextLong(STALL_NANOS_MAX) : 0);
+        .start((sender, segment, step) ->
+            stalls.nextInt(ONE_STALLED_STEP_IN) == 0 ? stalls.nextLong(STALL_NANOS_MAX) : 0);
   }
 
   private void perhaps(Invariant invariant, Function<String, Application> application) {

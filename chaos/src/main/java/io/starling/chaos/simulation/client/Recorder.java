@@ -49,14 +49,13 @@ final class Recorder {
         Deadlines.end(operation, apart).ifPresent(history::add);
       }
     }
-    keys.forEach(
-        (key, slot) -> {
-          for (Flushed flushed : flushes) {
-            if (flushed.segment == slot.segment()) {
-              history.add(flushed.erase(key));
-            }
-          }
-        });
+    keys.forEach((key, slot) -> {
+      for (Flushed flushed : flushes) {
+        if (flushed.segment == slot.segment()) {
+          history.add(flushed.erase(key));
+        }
+      }
+    });
     for (Removal removal : removals) {
       String key = new String(removal.key().bytes(), StandardCharsets.ISO_8859_1);
       if (keys.containsKey(key)) {

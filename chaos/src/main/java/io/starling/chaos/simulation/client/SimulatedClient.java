@@ -118,9 +118,8 @@ final class SimulatedClient {
     if (process == null) {
       onTheWay(() -> refused(number, null));
     } else if (driven != null) {
-      process.drive(
-          runner ->
-              driven.start(runner, (reply, segments) -> onTheWay(() -> answered(number, reply))));
+      process.drive(runner ->
+          driven.start(runner, (reply, segments) -> onTheWay(() -> answered(number, reply))));
     } else if (asksAnyNode || request.context().roams()) {
       process.ask(
           new SegmentRequest(request.segment(), request.arguments(), request.levels(), connection)
@@ -128,14 +127,13 @@ final class SimulatedClient {
           reply -> replied(number, process, request, reply));
     } else {
       SegmentRequest marked = request.with(followerRead);
-      process.inLoop(
-          () ->
-              process
-                  .evaluation()
-                  .submit(
-                      marked,
-                      reply -> replied(number, process, request, reply),
-                      refusal -> onTheWay(() -> refused(number, refusal))));
+      process.inLoop(() ->
+          process
+              .evaluation()
+              .submit(
+                  marked,
+                  reply -> replied(number, process, request, reply),
+                  refusal -> onTheWay(() -> refused(number, refusal))));
     }
   }
 

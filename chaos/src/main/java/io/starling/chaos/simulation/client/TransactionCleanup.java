@@ -74,14 +74,13 @@ public final class TransactionCleanup {
       return;
     }
     prober = process;
-    process.drive(
-        runner ->
-            runner.atOneInstant(
-                RequestRouting.words("GET probe"),
-                (reply, segments) -> {
-                  prober = null;
-                  unlocked = reply instanceof Reply.Array;
-                }));
+    process.drive(runner ->
+        runner.atOneInstant(
+            RequestRouting.words("GET probe"),
+            (reply, segments) -> {
+              prober = null;
+              unlocked = reply instanceof Reply.Array;
+            }));
   }
 
   private List<TransactionRecord> records(boolean keptForDrivers) {

@@ -82,14 +82,13 @@ final class Workload {
   /** A read of every key that was ever used; of the keys of a group, together. */
   List<Question> readAll() {
     List<Question> reads = new ArrayList<>();
-    used.forEach(
-        (key, slot) -> {
-          if (slot.kind() != KeyKind.GROUP) {
-            reads.add(read(slot, key));
-          } else if (!slot.groupOf(key).isEmpty()) {
-            reads.add(readTogether(slot, slot.groupOf(key)));
-          }
-        });
+    used.forEach((key, slot) -> {
+      if (slot.kind() != KeyKind.GROUP) {
+        reads.add(read(slot, key));
+      } else if (!slot.groupOf(key).isEmpty()) {
+        reads.add(readTogether(slot, slot.groupOf(key)));
+      }
+    });
     usedAtOne.forEach((key, slot) -> reads.add(read(slot, key)));
     return reads;
   }

@@ -93,9 +93,8 @@ public final class Availability {
   /** Since when there is a majority that lacks nothing; the same members all the time. */
   private long majoritySince(Configuration latest, SortedMap<NodeId, Long> sound) {
     List<Fit> fit = new ArrayList<>();
-    sound.forEach(
-        (member, since) ->
-            fit.add(new Fit(cluster.machines().get(cluster.indexOf(member)), since)));
+    sound.forEach((member, since) ->
+        fit.add(new Fit(cluster.machines().get(cluster.indexOf(member)), since)));
     return bestSince(fit, new ArrayList<>(), 0, latest.majority());
   }
 

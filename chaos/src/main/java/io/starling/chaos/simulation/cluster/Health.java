@@ -103,12 +103,11 @@ public final class Health {
   /** Whether all garbage is freed, so that every primary's pages could be checked. */
   public boolean auditPages() {
     return latest().stream()
-        .allMatch(
-            latest -> {
-              Replica primary = cluster.replica(latest.primary(), latest.segment());
-              SegmentCopy copy = primary != null && primary.isServing() ? primary.copy() : null;
-              return copy != null && PageAudit.check(latest.segment(), copy);
-            });
+        .allMatch(latest -> {
+          Replica primary = cluster.replica(latest.primary(), latest.segment());
+          SegmentCopy copy = primary != null && primary.isServing() ? primary.copy() : null;
+          return copy != null && PageAudit.check(latest.segment(), copy);
+        });
   }
 
   private @Nullable Complaint whyIsRoomGranted() {

@@ -153,9 +153,8 @@ final class NodeControl implements ControllerInput, ControllerOutput {
         node.equals(machine.id())
             ? controller.health().ailment() == Ailment.DISK
             : statuses.stream()
-                .anyMatch(
-                    it ->
-                        it.nodeId().equals(node) && it.report().health().ailment() == Ailment.DISK);
+                .anyMatch(it ->
+                    it.nodeId().equals(node) && it.report().health().ailment() == Ailment.DISK);
     return lifecycle.takesCopies() || (lifecycle == NodeLifecycle.AILS && !slowDisk);
   }
 

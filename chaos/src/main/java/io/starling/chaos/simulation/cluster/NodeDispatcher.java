@@ -130,11 +130,10 @@ public final class NodeDispatcher implements DispatcherHost {
 
   /** The connection to a node broke. */
   void disconnected(NodeId peer) {
-    process.inLoop(
-        () -> {
-          process.shard().disconnected(peer, machine.now());
-          process.port().disconnected(peer);
-        });
+    process.inLoop(() -> {
+      process.shard().disconnected(peer, machine.now());
+      process.port().disconnected(peer);
+    });
     if (dispatcher.outstanding() > 0) {
       process.inLoop(() -> dispatcher.disconnected(peer, machine.now()));
     }

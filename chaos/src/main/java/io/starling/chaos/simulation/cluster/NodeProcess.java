@@ -175,11 +175,10 @@ public final class NodeProcess {
             interval.toNanos(),
             () -> {
               if (alive) {
-                inLoop(
-                    () -> {
-                      duty.run();
-                      every(interval, duty);
-                    });
+                inLoop(() -> {
+                  duty.run();
+                  every(interval, duty);
+                });
               }
             });
   }

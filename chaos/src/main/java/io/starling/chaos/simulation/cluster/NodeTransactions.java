@@ -101,11 +101,10 @@ final class NodeTransactions {
         .after(
             delayNanos,
             () ->
-                process.inLoop(
-                    () -> {
-                      unadmitted.add(() -> process.ask(request, receiver));
-                      admit();
-                    }));
+                process.inLoop(() -> {
+                  unadmitted.add(() -> process.ask(request, receiver));
+                  admit();
+                }));
   }
 
   /** As in a server's admission queue, steps wait while the dispatcher would refuse them. */

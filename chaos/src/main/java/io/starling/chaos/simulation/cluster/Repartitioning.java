@@ -149,12 +149,11 @@ public final class Repartitioning {
             rules,
             process.control().controller(),
             task ->
-                node.run(
-                    () -> {
-                      if (!stopped) {
-                        task.run();
-                      }
-                    }));
+                node.run(() -> {
+                  if (!stopped) {
+                    task.run();
+                  }
+                }));
     service.findColdWith(() -> CompletableFuture.completedFuture(coldAsSeenBy(node)));
     return service;
   }

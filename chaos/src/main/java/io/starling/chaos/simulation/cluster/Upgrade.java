@@ -58,14 +58,13 @@ public final class Upgrade {
       cluster
           .witness()
           .transitions()
-          .watch(
-              event -> {
-                if (event instanceof ReplicaEvent.Adopted adopted
-                    && adopted.configuration().segment()
-                        < cluster.character().layout().segmentCount()) {
-                  check(adopted.configuration());
-                }
-              });
+          .watch(event -> {
+            if (event instanceof ReplicaEvent.Adopted adopted
+                && adopted.configuration().segment()
+                    < cluster.character().layout().segmentCount()) {
+              check(adopted.configuration());
+            }
+          });
     }
     if (!isComplete()) {
       cluster

@@ -155,9 +155,8 @@ final class SimulatedPort implements PortInputs {
     Map<String, ConnectionCommand> commands = new TreeMap<>();
     commands.put(
         "sync",
-        ConnectionCommand.inOrder(
-            (connection, arguments, reply) ->
-                new SnapshotExport(node, random.nextLong(), reply).start()));
+        ConnectionCommand.inOrder((connection, arguments, reply) ->
+            new SnapshotExport(node, random.nextLong(), reply).start()));
     for (Command command : CommandTable.all()) {
       if (!node.cluster().sabotage().tracksOrderOf(command)) {
         commands.put(
@@ -176,11 +175,10 @@ final class SimulatedPort implements PortInputs {
   void startPubSub() {
     if (!publishes) {
       publishes = true;
-      broker.start(
-          () ->
-              node.cluster().addresses().stream()
-                  .filter(id -> !id.equals(node.process().id()))
-                  .toList());
+      broker.start(() ->
+          node.cluster().addresses().stream()
+              .filter(id -> !id.equals(node.process().id()))
+              .toList());
     }
   }
 

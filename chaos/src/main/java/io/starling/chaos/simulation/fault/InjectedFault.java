@@ -126,15 +126,14 @@ final class InjectedFault {
   private boolean runShortOfMemory() {
     machine.setShortOfMemory(true);
     boolean dies = random.nextBoolean();
-    later(
-        () -> {
-          boolean wasHealed = !machine.isShortOfMemory();
-          machine.setShortOfMemory(false);
-          if (dies && !wasHealed) {
-            machine.crash();
-            machine.start();
-          }
-        });
+    later(() -> {
+      boolean wasHealed = !machine.isShortOfMemory();
+      machine.setShortOfMemory(false);
+      if (dies && !wasHealed) {
+        machine.crash();
+        machine.start();
+      }
+    });
     return true;
   }
 

@@ -60,12 +60,11 @@ record Excerpt(int replicas, List<String> nodes, List<Part> segments) {
     steps.forEach(
         step -> bySegment.computeIfAbsent(step.segment(), first -> new ArrayList<>()).add(step));
     List<Draft> drafts = new ArrayList<>();
-    bySegment.forEach(
-        (segment, own) -> {
-          Placement<String> before = Objects.requireNonNull(cluster.placements().get(segment));
-          Part part = new Part(segment, before, own);
-          draftFor(part, drafts).add(part);
-        });
+    bySegment.forEach((segment, own) -> {
+      Placement<String> before = Objects.requireNonNull(cluster.placements().get(segment));
+      Part part = new Part(segment, before, own);
+      draftFor(part, drafts).add(part);
+    });
     return drafts.stream().map(draft -> draft.filledUp(cluster)).toList();
   }
 
@@ -105,14 +104,13 @@ record Excerpt(int replicas, List<String> nodes, List<Part> segments) {
       int wanted = Integer.highestOneBit(2 * moving.size() - 1);
       cluster
           .placements()
-          .forEach(
-              (segment, before) -> {
-                boolean moves = moving.stream().anyMatch(part -> part.segment() == segment);
-                boolean isHere = cluster.isWhole(before) && nodes.containsAll(before.members());
-                if (parts.size() < wanted && !moves && isHere) {
-                  parts.add(new Part(segment, before, List.of()));
-                }
-              });
+          .forEach((segment, before) -> {
+            boolean moves = moving.stream().anyMatch(part -> part.segment() == segment);
+            boolean isHere = cluster.isWhole(before) && nodes.containsAll(before.members());
+            if (parts.size() < wanted && !moves && isHere) {
+              parts.add(new Part(segment, before, List.of()));
+            }
+          });
       // Of a large cluster there may be no other segment on just these nodes.
       for (int i = 0; parts.size() < wanted; i++) {
         parts.add(moving.get(i).withoutMoves());

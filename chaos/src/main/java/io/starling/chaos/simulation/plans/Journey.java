@@ -108,13 +108,12 @@ final class Journey {
 
   private Fate fate(Step step, boolean arrived, Map<FaultKind, Integer> faults) {
     TreeMap<FaultKind, Integer> met = new TreeMap<>();
-    faults.forEach(
-        (kind, count) -> {
-          int more = count - faultsBefore.getOrDefault(kind, 0);
-          if (more > 0) {
-            met.put(kind, more);
-          }
-        });
+    faults.forEach((kind, count) -> {
+      int more = count - faultsBefore.getOrDefault(kind, 0);
+      if (more > 0) {
+        met.put(kind, more);
+      }
+    });
     return new Fate(
         step,
         arrived,

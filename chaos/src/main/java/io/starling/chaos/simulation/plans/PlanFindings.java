@@ -84,9 +84,8 @@ final class PlanFindings implements PlanValidator.Findings {
             runs,
             faults,
             operations));
-    violations.forEach(
-        (seed, found) ->
-            found.forEach(what -> text.append("VIOLATED by seed %d: %s%n".formatted(seed, what))));
+    violations.forEach((seed, found) ->
+        found.forEach(what -> text.append("VIOLATED by seed %d: %s%n".formatted(seed, what))));
     risks.forEach(risk -> text.append("RISK: ").append(risk).append('\n'));
     text.append(
         held()

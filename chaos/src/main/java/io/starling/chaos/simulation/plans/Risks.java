@@ -35,15 +35,14 @@ final class Risks {
     TreeMap<Integer, Placement<String>> last = new TreeMap<>();
     steps.forEach(step -> last.put(step.segment(), step.after()));
     List<String> found = new ArrayList<>();
-    last.forEach(
-        (segment, after) -> {
-          String zone = decisiveZone(after);
-          if (!zone.isEmpty() && decisiveZone(before(segment)).isEmpty()) {
-            found.add(
-                "segment %d would have a majority of its replicas in %s, a single point of failure"
-                    .formatted(segment, zone));
-          }
-        });
+    last.forEach((segment, after) -> {
+      String zone = decisiveZone(after);
+      if (!zone.isEmpty() && decisiveZone(before(segment)).isEmpty()) {
+        found.add(
+            "segment %d would have a majority of its replicas in %s, a single point of failure"
+                .formatted(segment, zone));
+      }
+    });
     return found;
   }
 
@@ -74,13 +73,12 @@ final class Risks {
       more.merge(step.from(), -step.bytes(), Long::sum);
     }
     List<String> found = new ArrayList<>();
-    more.forEach(
-        (id, bytes) -> {
-          NodeReport node = cluster.nodes().get(id);
-          if (node != null && bytes > 0) {
-            ROOMS.forEach(room -> ofRoom(node, room, bytes, found));
-          }
-        });
+    more.forEach((id, bytes) -> {
+      NodeReport node = cluster.nodes().get(id);
+      if (node != null && bytes > 0) {
+        ROOMS.forEach(room -> ofRoom(node, room, bytes, found));
+      }
+    });
     return found;
   }
 

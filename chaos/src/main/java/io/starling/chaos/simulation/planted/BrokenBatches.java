@@ -24,12 +24,11 @@ final class BrokenBatches {
   private BrokenBatches() {}
 
   static Sabotage dropsAPage() {
-    return editingKeys(
-        key -> {
-          if (key.getPagesCount() > 0) {
-            key.removePages(key.getPagesCount() - 1);
-          }
-        });
+    return editingKeys(key -> {
+      if (key.getPagesCount() > 0) {
+        key.removePages(key.getPagesCount() - 1);
+      }
+    });
   }
 
   static Sabotage keepsFileIds() {

@@ -28,11 +28,10 @@ record BrokenLocks(BiPredicate<Replica, SegmentRequest> passes) implements Sabot
     return !intents.isEmpty()
         && intents.stream()
             .map(TransactionRecord::key)
-            .allMatch(
-                key ->
-                    !copy.isDamaged(key)
-                        && Objects.requireNonNull(copy.header(key)).version().epoch()
-                            < primary.configuration().epoch());
+            .allMatch(key ->
+                !copy.isDamaged(key)
+                    && Objects.requireNonNull(copy.header(key)).version().epoch()
+                        < primary.configuration().epoch());
   }
 
   @Override

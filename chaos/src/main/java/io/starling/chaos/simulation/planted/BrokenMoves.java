@@ -45,16 +45,15 @@ final class BrokenMoves {
     @Override
     public List<Member> members(List<Member> real) {
       return real.stream()
-          .map(
-              it ->
-                  new Member(
-                      it.nodeId(),
-                      it.incarnation(),
-                      it.address(),
-                      it.clientPort(),
-                      it.clusterPort(),
-                      it.adminPort(),
-                      ""))
+          .map(it ->
+              new Member(
+                  it.nodeId(),
+                  it.incarnation(),
+                  it.address(),
+                  it.clientPort(),
+                  it.clusterPort(),
+                  it.adminPort(),
+                  ""))
           .toList();
     }
   }

@@ -44,40 +44,38 @@ final class BrokenReadLeases {
   }
 
   private static Sabotage granting(long earlierMillis, UnaryOperator<Grant> change) {
-    return PlantedBug.outputs(
-        (self, real) ->
-            new ForwardingOutput(real) {
-              @Override
-              public void send(NodeId to, LeaseMessage message) {
-                super.send(
-                    to,
-                    message instanceof Granted granted
-                        ? new Granted(
-                            granted.nonce(),
-                            granted.wallMillis() - earlierMillis,
-                            granted.grants().stream().map(change).toList())
-                        : message);
-              }
-            });
+    return PlantedBug.outputs((self, real) ->
+        new ForwardingOutput(real) {
+          @Override
+          public void send(NodeId to, LeaseMessage message) {
+            super.send(
+                to,
+                message instanceof Granted granted
+                    ? new Granted(
+                        granted.nonce(),
+                        granted.wallMillis() - earlierMillis,
+                        granted.grants().stream().map(change).toList())
+                    : message);
+          }
+        });
   }
 
   /** A recall is answered in the name of a backup that never gets it. */
   static Sabotage keepsRecalled() {
     Map<NodeId, ShardOutput> outputs = new TreeMap<>();
-    return PlantedBug.outputs(
-        (self, real) -> {
-          outputs.put(self, real);
-          return new ForwardingOutput(real) {
-            @Override
-            public void send(NodeId to, LeaseMessage message) {
-              if (message instanceof Recalled(long nonce, int segment)) {
-                Objects.requireNonNull(outputs.get(to)).send(self, new Returned(nonce, segment));
-              } else {
-                super.send(to, message);
-              }
-            }
-          };
-        });
+    return PlantedBug.outputs((self, real) -> {
+      outputs.put(self, real);
+      return new ForwardingOutput(real) {
+        @Override
+        public void send(NodeId to, LeaseMessage message) {
+          if (message instanceof Recalled(long nonce, int segment)) {
+            Objects.requireNonNull(outputs.get(to)).send(self, new Returned(nonce, segment));
+          } else {
+            super.send(to, message);
+          }
+        }
+      };
+    });
   }
 
   static Sabotage passesOwnWrites() {

@@ -26,11 +26,10 @@ final class BrokenRecordSync implements Sabotage {
   }
 
   private static Sabotage of(TransactionRecord.Kind kind) {
-    return new BrokenRecordSync(
-        key -> {
-          TransactionRecord record = TransactionRecord.of(key);
-          return record != null && record.kind() == kind;
-        });
+    return new BrokenRecordSync(key -> {
+      TransactionRecord record = TransactionRecord.of(key);
+      return record != null && record.kind() == kind;
+    });
   }
 
   @Override

@@ -77,15 +77,14 @@ final class BrokenTransfers {
 
   /** A read finds only the keys that the target has applied, although it has stored the layout. */
   static Sabotage readsPastTheLog() {
-    return new BrokenLocks(
-        (primary, request) -> {
-          SegmentCopy copy = Objects.requireNonNull(primary.copy());
-          return !request.mayWrite()
-              && request.firstKey() != null
-              && Staging.hasLogUnderIntent(copy)
-              && copy.census().databases().generation(request.segment())
-                  == request.context().layoutVersion();
-        });
+    return new BrokenLocks((primary, request) -> {
+      SegmentCopy copy = Objects.requireNonNull(primary.copy());
+      return !request.mayWrite()
+          && request.firstKey() != null
+          && Staging.hasLogUnderIntent(copy)
+          && copy.census().databases().generation(request.segment())
+              == request.context().layoutVersion();
+    });
   }
 
   static Sabotage ignoresVotes() {

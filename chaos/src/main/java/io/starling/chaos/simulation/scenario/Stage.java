@@ -146,12 +146,11 @@ public final class Stage {
     cluster
         .witness()
         .transitions()
-        .watch(
-            event -> {
-              if (kind.isInstance(event) && done.compareAndSet(false, true)) {
-                queue.after(1, action);
-              }
-            });
+        .watch(event -> {
+          if (kind.isInstance(event) && done.compareAndSet(false, true)) {
+            queue.after(1, action);
+          }
+        });
   }
 
   /** Lets time pass. */

@@ -48,26 +48,24 @@ final class StepInterrupter {
     AtomicBoolean struck = new AtomicBoolean();
     cluster
         .stepFaults()
-        .start(
-            (sender, segment, step) -> {
-              if (!eligible.test(step) || step.getKindCase() != kind || random.nextBoolean()) {
-                return 0;
-              }
-              cluster
-                  .stepFaults()
-                  .start(
-                      (anySender, to, later) ->
-                          to == segment && later.equals(step) ? stallNanos : 0);
-              cluster
-                  .queue()
-                  .after(
-                      random.nextLong(MOMENT_NANOS),
-                      () -> {
-                        fault.accept(sender, segment);
-                        struck.set(true);
-                      });
-              return stallNanos;
-            });
+        .start((sender, segment, step) -> {
+          if (!eligible.test(step) || step.getKindCase() != kind || random.nextBoolean()) {
+            return 0;
+          }
+          cluster
+              .stepFaults()
+              .start(
+                  (anySender, to, later) -> to == segment && later.equals(step) ? stallNanos : 0);
+          cluster
+              .queue()
+              .after(
+                  random.nextLong(MOMENT_NANOS),
+                  () -> {
+                    fault.accept(sender, segment);
+                    struck.set(true);
+                  });
+          return stallNanos;
+        });
     stage.await("a step of kind " + kind, struck::get);
   }
 

@@ -90,9 +90,8 @@ final class TransactionScripts {
     script
         .cluster
         .stepFaults()
-        .start(
-            (sender, segment, step) ->
-                step.hasDecide() ? script.random.nextLong(SHORT_STALL.toNanos()) : 0);
+        .start((sender, segment, step) ->
+            step.hasDecide() ? script.random.nextLong(SHORT_STALL.toNanos()) : 0);
     script.play(Invariant.I21, CopiedCounter::new, round -> stage.pass(STALL_MAX));
   }
 

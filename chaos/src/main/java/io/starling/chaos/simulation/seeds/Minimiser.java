@@ -90,15 +90,14 @@ final class Minimiser {
   private List<Incident> kept() {
     List<Incident> kept = new ArrayList<>();
     last.incidents()
-        .forEach(
-            (source, count) -> {
-              for (int number = 0; number < count; number++) {
-                Incident incident = new Incident(source, number);
-                if (!leftOut.contains(incident)) {
-                  kept.add(incident);
-                }
-              }
-            });
+        .forEach((source, count) -> {
+          for (int number = 0; number < count; number++) {
+            Incident incident = new Incident(source, number);
+            if (!leftOut.contains(incident)) {
+              kept.add(incident);
+            }
+          }
+        });
     return kept;
   }
 }

@@ -72,12 +72,9 @@ public record PlantedSearch(long first, int seedsMax) {
   private static @Nullable Result bySeeds(PlantedBug bug, LongStream seeds) {
     return seeds
         .filter(seed -> Simulation.checksAny(RunSetup.of(seed, bug::sabotage), bug.breaks()))
-        .mapToObj(
-            seed ->
-                new Result(
-                    bug,
-                    "seed " + seed,
-                    Simulation.run(RunSetup.of(seed, bug::sabotage)).failure()))
+        .mapToObj(seed ->
+            new Result(
+                bug, "seed " + seed, Simulation.run(RunSetup.of(seed, bug::sabotage)).failure()))
         .filter(result -> bug.isFoundBy(result.failure()))
         .findFirst()
         .orElse(null);

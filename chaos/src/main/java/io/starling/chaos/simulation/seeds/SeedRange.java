@@ -47,11 +47,10 @@ public record SeedRange(long first, int count) {
         LongStream.range(first, first + count)
             .mapToObj(seed -> () -> finish(setups.apply(seed), over)),
         (Optional<Finished> ended) ->
-            ended.ifPresent(
-                finished -> {
-                  totals.add(finished);
-                  progress.accept(finished.report());
-                }));
+            ended.ifPresent(finished -> {
+              totals.add(finished);
+              progress.accept(finished.report());
+            }));
     return totals;
   }
 

@@ -128,15 +128,12 @@ public final class SeedTotals {
             reached.size(),
             neverReached().size(),
             neverReached().isEmpty() ? "" : ": " + String.join(", ", neverReached())));
-    failed.forEach(
-        (seed, report) ->
-            text.append(String.format("VIOLATED by seed %d: %s%n", seed, what(report))));
+    failed.forEach((seed, report) ->
+        text.append(String.format("VIOLATED by seed %d: %s%n", seed, what(report))));
     differed.forEach(
         seed -> text.append(String.format("NONDETERMINISTIC: two runs of seed %d differ%n", seed)));
-    undecided.forEach(
-        seed ->
-            text.append(
-                String.format("UNDECIDED: history check of seed %d hit its limit%n", seed)));
+    undecided.forEach(seed ->
+        text.append(String.format("UNDECIDED: history check of seed %d hit its limit%n", seed)));
     text.append(held() ? "No invariant was violated." : "FAILED");
     return text.toString();
   }

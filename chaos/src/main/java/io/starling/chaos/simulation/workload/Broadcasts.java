@@ -66,12 +66,11 @@ final class Broadcasts extends ConnectionWorkload {
     subscriber = null;
     owed.clear();
     received.clear();
-    connection.receivePushes(
-        push -> {
-          if (connection.equals(subscriber) && push.getFirst().equals("message")) {
-            receive(push.getLast());
-          }
-        });
+    connection.receivePushes(push -> {
+      if (connection.equals(subscriber) && push.getFirst().equals("message")) {
+        receive(push.getLast());
+      }
+    });
     connection.send(
         "SUBSCRIBE " + prefix,
         response -> {

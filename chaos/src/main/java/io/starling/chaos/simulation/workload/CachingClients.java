@@ -93,12 +93,11 @@ final class CachingClients extends ConnectionWorkload {
   private void openCache(SimulatedConnection connection, Runnable done) {
     cached.clear();
     cache = null;
-    connection.receivePushes(
-        push -> {
-          if (connection.equals(cache)) {
-            invalidate(push.subList(1, push.size()));
-          }
-        });
+    connection.receivePushes(push -> {
+      if (connection.equals(cache)) {
+        invalidate(push.subList(1, push.size()));
+      }
+    });
     connection.send(
         "CLIENT TRACKING ON",
         response -> {
@@ -119,15 +118,14 @@ final class CachingClients extends ConnectionWorkload {
     if (node == null || node.pausedUntilNanos() > staleBefore) {
       return;
     }
-    cached.forEach(
-        (key, value) -> {
-          for (Raised write : writes.getOrDefault(key, List.of())) {
-            if (write.to() > value && write.acknowledgedNanos() < staleBefore) {
-              throw violation(
-                  Invariant.I41, "a cache still has " + key + " = " + value + " after " + write);
-            }
-          }
-        });
+    cached.forEach((key, value) -> {
+      for (Raised write : writes.getOrDefault(key, List.of())) {
+        if (write.to() > value && write.acknowledgedNanos() < staleBefore) {
+          throw violation(
+              Invariant.I41, "a cache still has " + key + " = " + value + " after " + write);
+        }
+      }
+    });
   }
 
   @Override

@@ -25,14 +25,13 @@ final class CompetingMsets extends ConnectionWorkload {
     List<String> keys = Stream.generate(this::newKey).limit(KEYS).toList();
     String names = String.join(" ", keys);
     Race race =
-        new Race(
-            (first, second) ->
-                one.send(
-                    "MGET " + names,
-                    read -> {
-                      check(first.getFirst(), second.getFirst(), read);
-                      one.send("DEL " + names, deleted -> done.run());
-                    }));
+        new Race((first, second) ->
+            one.send(
+                "MGET " + names,
+                read -> {
+                  check(first.getFirst(), second.getFirst(), read);
+                  one.send("DEL " + names, deleted -> done.run());
+                }));
     one.pipeline(mset(keys, "first"), race::written);
     connect(random).pipeline(mset(keys, "second"), race::read);
   }

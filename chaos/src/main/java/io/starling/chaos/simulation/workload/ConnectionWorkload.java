@@ -101,14 +101,13 @@ abstract class ConnectionWorkload {
 
   /** Repeats an attempt that tells whether it succeeded. The run's time limit bounds that. */
   static void repeatUntilSuccess(Consumer<Consumer<Boolean>> attempt, Runnable done) {
-    attempt.accept(
-        succeeded -> {
-          if (succeeded) {
-            done.run();
-          } else {
-            repeatUntilSuccess(attempt, done);
-          }
-        });
+    attempt.accept(succeeded -> {
+      if (succeeded) {
+        done.run();
+      } else {
+        repeatUntilSuccess(attempt, done);
+      }
+    });
   }
 
   /** Whether a command succeeded and returned something else than nil. */

@@ -73,11 +73,10 @@ public final class ConnectionWorkloads {
   }
 
   public void start() {
-    drawn.forEach(
-        (kind, own) -> {
-          String prefix = "w" + running.size() + "-" + own.nextInt(1000) + ":";
-          start(kind.create(new ConnectionWorkload.Setup(cluster, prefix, () -> nextId++)), own);
-        });
+    drawn.forEach((kind, own) -> {
+      String prefix = "w" + running.size() + "-" + own.nextInt(1000) + ":";
+      start(kind.create(new ConnectionWorkload.Setup(cluster, prefix, () -> nextId++)), own);
+    });
     if (!running.isEmpty() && random.nextBoolean()) {
       cluster.peerQueues().start(random.split());
     }

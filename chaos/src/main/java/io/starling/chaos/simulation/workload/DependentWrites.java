@@ -92,17 +92,15 @@ final class DependentWrites extends ConnectionWorkload {
   /** Reads once beside the pipeline, and once after it. */
   private void race(SimulatedConnection writer, Pair pair, SplittableRandom random, Runnable done) {
     Race race =
-        new Race(
-            (written, beside) ->
-                read(
-                    writer,
-                    pair,
-                    after -> {
-                      check(pair, written, beside, after);
-                      writer.send(
-                          "DEL %s %s %2$s-copy".formatted(pair.data, pair.key),
-                          deleted -> done.run());
-                    }));
+        new Race((written, beside) ->
+            read(
+                writer,
+                pair,
+                after -> {
+                  check(pair, written, beside, after);
+                  writer.send(
+                      "DEL %s %s %2$s-copy".formatted(pair.data, pair.key), deleted -> done.run());
+                }));
     writer.pipelineAtOnce(pair.commands(), race::written);
     read(connect(random), pair, race::read);
   }

@@ -34,13 +34,12 @@ final class JobHandover extends ConnectionWorkload {
     List<String> commands =
         List.of("HSET " + job + " state new", channel.announce.replace("@", queue));
     Race race =
-        new Race(
-            (written, read) -> {
-              if (written.getFirst().isApplied() && !read.isEmpty()) {
-                check(commands, read.getFirst());
-              }
-              producer.send("DEL " + job + " " + queue, deleted -> done.run());
-            });
+        new Race((written, read) -> {
+          if (written.getFirst().isApplied() && !read.isEmpty()) {
+            check(commands, read.getFirst());
+          }
+          producer.send("DEL " + job + " " + queue, deleted -> done.run());
+        });
     producer.pipeline(commands, race::written);
     SimulatedConnection worker = connect(random);
     worker.send(

@@ -100,10 +100,9 @@ final class KeyPriority extends ConnectionWorkload {
 
     boolean unguarded = overlaps && !isElastic();
     Race race =
-        new Race(
-            (written, read) -> {
-              producer.send(lists.delete(), deleted -> done.run());
-            });
+        new Race((written, read) -> {
+          producer.send(lists.delete(), deleted -> done.run());
+        });
     Consumer<Response> popped =
         response -> {
           checkOrder(lists, response, unguarded || worker.mayHaveSkippedSegment(response));

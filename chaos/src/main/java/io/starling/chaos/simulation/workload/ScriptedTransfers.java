@@ -26,7 +26,8 @@ final class ScriptedTransfers extends ConnectionWorkload {
       end
       add(KEYS[1], -ARGV[1])
       add(KEYS[2] or ARGV[2], ARGV[1] + 1)
-      return 1""";
+      return 1\
+      """;
 
   private static final String SUM =
       """
@@ -34,7 +35,8 @@ final class ScriptedTransfers extends ConnectionWorkload {
       for _, account in ipairs(KEYS) do
         total = total + (tonumber(redis.call('GET', account)) or 0)
       end
-      return total""";
+      return total\
+      """;
 
   private final TransferTally tally = new TransferTally(Invariant.I35);
   private final List<String> accounts;

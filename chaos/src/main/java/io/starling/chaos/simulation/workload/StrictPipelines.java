@@ -30,13 +30,12 @@ final class StrictPipelines extends ConnectionWorkload {
     List<String> writes = List.of("SET " + first + " 1", "SET " + second + " 1");
     List<String> reads = List.of("GET " + second, "GET " + first, "GET " + second, "GET " + first);
     Race race =
-        new Race(
-            (written, read) -> {
-              for (int i = 0; i < read.size() && written.getFirst().isApplied(); i += 2) {
-                check(writes, read.get(i), read.get(i + 1));
-              }
-              writer.pipeline(List.of("DEL " + first, "DEL " + second), deleted -> done.run());
-            });
+        new Race((written, read) -> {
+          for (int i = 0; i < read.size() && written.getFirst().isApplied(); i += 2) {
+            check(writes, read.get(i), read.get(i + 1));
+          }
+          writer.pipeline(List.of("DEL " + first, "DEL " + second), deleted -> done.run());
+        });
     writer.pipeline(writes, race::written);
     connect(random).pipeline(reads, race::read);
   }

@@ -31,16 +31,15 @@ public final class Coroutine {
 
   /** Runs a task until it ends or suspends itself, and throws what it throws. */
   public void start(Runnable task) {
-    THREADS.execute(
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException | Error thrown) {
-            failure = thrown;
-          }
-          done = true;
-          callerMayRun.release();
-        });
+    THREADS.execute(() -> {
+      try {
+        task.run();
+      } catch (RuntimeException | Error thrown) {
+        failure = thrown;
+      }
+      done = true;
+      callerMayRun.release();
+    });
     awaitTask();
   }
 

@@ -203,11 +203,10 @@ public final class SimulatedDisk implements WriteAheadLog {
 
   /** Makes the journal, and then the node's lineages, durable. */
   public void persist(LineageRecord record, Runnable then) {
-    syncJournal(
-        () -> {
-          lineage = record;
-          then.run();
-        });
+    syncJournal(() -> {
+      lineage = record;
+      then.run();
+    });
   }
 
   public LineageRecord lineage() {

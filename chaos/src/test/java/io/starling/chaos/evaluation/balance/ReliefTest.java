@@ -73,10 +73,8 @@ class ReliefTest {
 
   private double busiest() {
     return cluster.nodes().stream()
-        .mapToDouble(
-            node ->
-                node.held.stream().mapToDouble(each -> each.shareOf(node.id) * cores(each)).sum()
-                    / 8)
+        .mapToDouble(node ->
+            node.held.stream().mapToDouble(each -> each.shareOf(node.id) * cores(each)).sum() / 8)
         .max()
         .orElseThrow();
   }

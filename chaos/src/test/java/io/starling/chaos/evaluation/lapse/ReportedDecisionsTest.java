@@ -13,14 +13,13 @@ final class ReportedDecisionsTest {
     ArrayDeque<String> told = new ArrayDeque<>(List.of("1 a\n2 b\n", "busy", "2 b\n3 c\n"));
     ReportedDecisions decisions =
         new ReportedDecisions(
-            List.of(
-                () -> {
-                  String next = told.removeFirst();
-                  if (next.equals("busy")) {
-                    throw new IOException(next);
-                  }
-                  return next;
-                }));
+            List.of(() -> {
+              String next = told.removeFirst();
+              if (next.equals("busy")) {
+                throw new IOException(next);
+              }
+              return next;
+            }));
     decisions.ask();
     decisions.ask();
     assertEquals(List.of("1 a", "2 b", "3 c"), List.copyOf(decisions.all()));

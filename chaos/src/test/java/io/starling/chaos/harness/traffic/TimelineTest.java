@@ -15,10 +15,9 @@ class TimelineTest {
     return new Timeline(
         seconds
             .chars()
-            .mapToObj(
-                kind ->
-                    new SecondReport(
-                        0, 1, 0, 1, kind == 'S' ? 200.1 : 200, kind == 'L' ? 101 : 100, List.of()))
+            .mapToObj(kind ->
+                new SecondReport(
+                    0, 1, 0, 1, kind == 'S' ? 200.1 : 200, kind == 'L' ? 101 : 100, List.of()))
             .toList());
   }
 

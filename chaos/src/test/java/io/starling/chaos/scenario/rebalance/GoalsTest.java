@@ -20,10 +20,9 @@ class GoalsTest {
   private static List<SegmentReport> segments(String... all) {
     return Stream.of(all)
         .map(nodes -> nodes.chars().mapToObj(Character::toString).toList())
-        .map(
-            members ->
-                new SegmentReport(
-                    0, 0, 0, 1, members.getFirst(), members, List.of(), SegmentState.OPEN))
+        .map(members ->
+            new SegmentReport(
+                0, 0, 0, 1, members.getFirst(), members, List.of(), SegmentState.OPEN))
         .toList();
   }
 

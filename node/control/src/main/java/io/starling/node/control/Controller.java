@@ -285,12 +285,11 @@ public final class Controller {
     TreeMap<Integer, MigrationRequest> wanted = new TreeMap<>(requests);
     input
         .scriptedMoves()
-        .forEach(
-            (segment, request) -> {
-              if (staying.containsAll(request.placement().members())) {
-                wanted.replace(segment, request);
-              }
-            });
+        .forEach((segment, request) -> {
+          if (staying.containsAll(request.placement().members())) {
+            wanted.replace(segment, request);
+          }
+        });
     mover.observe(InputViews.progress(segments), nanos);
     mover.want(wanted, staying::contains, liveNodes(NodeLifecycle::takesCopies)::contains);
     mover.tick(admission.state(segments), nanos);

@@ -49,16 +49,15 @@ final class RequiredMoves {
       return wanted;
     }
     TreeMap<Integer, MigrationRequest> allowed = new TreeMap<>(wanted);
-    requests.forEach(
-        (segment, required) -> {
-          MigrationRequest decision = wanted.getOrDefault(segment, required);
-          if (decision.kind() != MoveKind.MANUAL
-              && !placement
-                  .guard()
-                  .keepsZones(required.placement().members(), decision.placement().members())) {
-            allowed.put(segment, required);
-          }
-        });
+    requests.forEach((segment, required) -> {
+      MigrationRequest decision = wanted.getOrDefault(segment, required);
+      if (decision.kind() != MoveKind.MANUAL
+          && !placement
+              .guard()
+              .keepsZones(required.placement().members(), decision.placement().members())) {
+        allowed.put(segment, required);
+      }
+    });
     return allowed;
   }
 

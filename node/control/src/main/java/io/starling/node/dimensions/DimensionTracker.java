@@ -109,17 +109,16 @@ public final class DimensionTracker {
     List<ValueEffect> seen = new ArrayList<>();
     schedule
         .events()
-        .forEach(
-            (value, events) -> {
-              if (!events.stream().allMatch(KnownEvent::isStrengthKnown)) {
-                EventTarget target = new EventTarget.Dimension(value.dimension(), value.value());
-                values
-                    .history(value)
-                    .map(history -> new ValueAnalysis(history, events, endMillis).seenEffects())
-                    .orElse(Collections.emptySortedMap())
-                    .forEach((kind, effect) -> seen.add(new ValueEffect(kind, target, effect)));
-              }
-            });
+        .forEach((value, events) -> {
+          if (!events.stream().allMatch(KnownEvent::isStrengthKnown)) {
+            EventTarget target = new EventTarget.Dimension(value.dimension(), value.value());
+            values
+                .history(value)
+                .map(history -> new ValueAnalysis(history, events, endMillis).seenEffects())
+                .orElse(Collections.emptySortedMap())
+                .forEach((kind, effect) -> seen.add(new ValueEffect(kind, target, effect)));
+          }
+        });
     return seen;
   }
 

@@ -51,11 +51,8 @@ public record EventSchedule(SortedMap<DimensionValue, List<KnownEvent>> events) 
   /** Orders running and upcoming events by their start, then past ones from the latest. */
   private static long rank(List<KnownEvent> events, long nowMillis) {
     return events.stream()
-        .mapToLong(
-            event ->
-                event.toMillis() > nowMillis
-                    ? event.fromMillis()
-                    : Long.MAX_VALUE - event.toMillis())
+        .mapToLong(event ->
+            event.toMillis() > nowMillis ? event.fromMillis() : Long.MAX_VALUE - event.toMillis())
         .min()
         .orElse(Long.MAX_VALUE);
   }
@@ -95,21 +92,19 @@ public record EventSchedule(SortedMap<DimensionValue, List<KnownEvent>> events) 
         .flatMap(List::stream)
         .flatMap(event -> Stream.of(event.fromMillis(), event.toMillis()))
         .forEach(millis -> byStart.put(millis, new TreeMap<>()));
-    events.forEach(
-        (value, occurrences) -> {
-          for (KnownEvent event : occurrences) {
-            for (var factors : byStart.subMap(event.fromMillis(), event.toMillis()).values()) {
-              factors.merge(value, factor(event), (a, b) -> a * b);
-            }
-          }
-        });
+    events.forEach((value, occurrences) -> {
+      for (KnownEvent event : occurrences) {
+        for (var factors : byStart.subMap(event.fromMillis(), event.toMillis()).values()) {
+          factors.merge(value, factor(event), (a, b) -> a * b);
+        }
+      }
+    });
     List<Period> periods = new ArrayList<>();
-    byStart.forEach(
-        (from, factors) -> {
-          if (!factors.isEmpty()) {
-            periods.add(new Period(from, Objects.requireNonNull(byStart.higherKey(from)), factors));
-          }
-        });
+    byStart.forEach((from, factors) -> {
+      if (!factors.isEmpty()) {
+        periods.add(new Period(from, Objects.requireNonNull(byStart.higherKey(from)), factors));
+      }
+    });
     return periods;
   }
 }

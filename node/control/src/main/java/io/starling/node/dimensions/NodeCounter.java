@@ -42,9 +42,8 @@ final class NodeCounter {
       Tally tally = sampler.swap(next.get());
       tally.forEachExact(count -> exact.merge(count.key(), count, Count::plus));
       tally.forEachCandidate(count -> candidates.merge(count.key(), count, Count::plus));
-      tally.forEachPinned(
-          (value, counts) ->
-              bySegment.computeIfAbsent(value, unused -> new ArrayList<>()).addAll(counts));
+      tally.forEachPinned((value, counts) ->
+          bySegment.computeIfAbsent(value, unused -> new ArrayList<>()).addAll(counts));
       segments.addAll(tally.segments());
     }
     List<Count> values = new ArrayList<>(exact.values());
@@ -57,13 +56,12 @@ final class NodeCounter {
           .forEach(values::add);
     }
     List<Pinned> pinned = new ArrayList<>();
-    bySegment.forEach(
-        (value, counts) ->
-            pinned.add(
-                new Pinned(
-                    value.dimension(),
-                    value.value(),
-                    busiest(counts, SEGMENT_COUNTS_MAX / bySegment.size()))));
+    bySegment.forEach((value, counts) ->
+        pinned.add(
+            new Pinned(
+                value.dimension(),
+                value.value(),
+                busiest(counts, SEGMENT_COUNTS_MAX / bySegment.size()))));
     return new StepCounts(patterns.toString(), ++steps, seconds, values, segments, pinned);
   }
 

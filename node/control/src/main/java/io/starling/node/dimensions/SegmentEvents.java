@@ -58,10 +58,9 @@ public final class SegmentEvents implements Announcements {
       Map<String, Double> increases = new TreeMap<>();
       period
           .factors()
-          .forEach(
-              (value, factor) ->
-                  increases.merge(
-                      value.dimension(), share(value, segment) * (factor - 1), Double::sum));
+          .forEach((value, factor) ->
+              increases.merge(
+                  value.dimension(), share(value, segment) * (factor - 1), Double::sum));
       double factor = 1;
       for (double increase : increases.values()) {
         factor *= Math.clamp(1 + increase, FACTOR_MIN, FACTOR_MAX);
@@ -97,10 +96,8 @@ public final class SegmentEvents implements Announcements {
   Stream<DimensionsReport.SegmentShare> segmentsOf(DimensionValue value) {
     float[] bySegment = shares.getOrDefault(value, new float[0]);
     return IntStream.range(0, bySegment.length)
-        .mapToObj(
-            segment ->
-                new DimensionsReport.SegmentShare(
-                    segment, Math.rint(1e3 * bySegment[segment]) / 1e3))
+        .mapToObj(segment ->
+            new DimensionsReport.SegmentShare(segment, Math.rint(1e3 * bySegment[segment]) / 1e3))
         .filter(each -> each.share() > 0)
         .sorted(Comparator.comparingDouble(DimensionsReport.SegmentShare::share).reversed());
   }

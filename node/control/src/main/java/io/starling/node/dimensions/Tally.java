@@ -77,26 +77,21 @@ final class Tally {
 
   /** The totals and the tracked values. */
   void forEachExact(Consumer<Count> visitor) {
-    dimensions.forEach(
-        (name, dimension) -> {
-          visitor.accept(new Count(name, "", dimension.total.reads, dimension.total.writes));
-          dimension.tracked.forEach(
-              (value, counter) ->
-                  visitor.accept(new Count(name, value, counter.reads, counter.writes)));
-        });
+    dimensions.forEach((name, dimension) -> {
+      visitor.accept(new Count(name, "", dimension.total.reads, dimension.total.writes));
+      dimension.tracked.forEach((value, counter) ->
+          visitor.accept(new Count(name, value, counter.reads, counter.writes)));
+    });
   }
 
   /** The frequent ones among the other values, with reads and writes apart. */
   void forEachCandidate(Consumer<Count> visitor) {
-    dimensions.forEach(
-        (name, dimension) -> {
-          dimension.reads.forEach(
-              (hash, value, samples, usual) ->
-                  visitor.accept(new Count(name, value, (int) samples, 0)));
-          dimension.writes.forEach(
-              (hash, value, samples, usual) ->
-                  visitor.accept(new Count(name, value, 0, (int) samples)));
-        });
+    dimensions.forEach((name, dimension) -> {
+      dimension.reads.forEach((hash, value, samples, usual) ->
+          visitor.accept(new Count(name, value, (int) samples, 0)));
+      dimension.writes.forEach((hash, value, samples, usual) ->
+          visitor.accept(new Count(name, value, 0, (int) samples)));
+    });
   }
 
   void forEachPinned(BiConsumer<DimensionValue, List<SegmentCount>> visitor) {

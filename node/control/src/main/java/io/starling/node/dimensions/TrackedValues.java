@@ -48,9 +48,8 @@ public final class TrackedValues {
             Rate::plus);
       }
     }
-    values.forEach(
-        (value, history) ->
-            history.add(rates.getOrDefault(value, Rate.UNKNOWN), endMillis, complete));
+    values.forEach((value, history) ->
+        history.add(rates.getOrDefault(value, Rate.UNKNOWN), endMillis, complete));
     // The step that selects a value is not recorded: among many rare values, some are always lucky.
     rates.entrySet().stream()
         .filter(each -> !values.containsKey(each.getKey()) && isValid(each.getKey()))
@@ -110,12 +109,11 @@ public final class TrackedValues {
     return values.tailMap(after, /* inclusive= */ false).entrySet().stream()
         .filter(each -> !each.getValue().history().isEmpty())
         .limit(limit)
-        .map(
-            each ->
-                new Saved(
-                    each.getKey().dimension(),
-                    each.getKey().value(),
-                    HistoryCodec.encode(each.getValue().history(), 0)))
+        .map(each ->
+            new Saved(
+                each.getKey().dimension(),
+                each.getKey().value(),
+                HistoryCodec.encode(each.getValue().history(), 0)))
         .toList();
   }
 

@@ -60,10 +60,8 @@ record ValueAnalysis(
 
   Optional<Expectation> forecast(Duration ahead) {
     return fit(ahead)
-        .map(
-            fit ->
-                fit.forecaster()
-                    .ahead(ahead.plusMillis(Math.max(0, endMillis - fit.lastMillis()))));
+        .map(fit ->
+            fit.forecaster().ahead(ahead.plusMillis(Math.max(0, endMillis - fit.lastMillis()))));
   }
 
   /** What past events without a declared factor did to this value, by kind. */

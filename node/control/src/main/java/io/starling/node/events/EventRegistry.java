@@ -189,12 +189,11 @@ public final class EventRegistry {
     return events.values().stream()
         .filter(each -> !each.removed())
         .filter(each -> matches.test(each.target()))
-        .flatMap(
-            each -> {
-              SeenEffect effect = seen.get(Series.of(each));
-              return each.between(nowMillis - REPORTED_MILLIS, nowMillis + REPORTED_MILLIS).stream()
-                  .map(event -> effect == null ? event : event.remembering(effect.factor()));
-            })
+        .flatMap(each -> {
+          SeenEffect effect = seen.get(Series.of(each));
+          return each.between(nowMillis - REPORTED_MILLIS, nowMillis + REPORTED_MILLIS).stream()
+              .map(event -> effect == null ? event : event.remembering(effect.factor()));
+        })
         .toList();
   }
 
@@ -262,17 +261,16 @@ public final class EventRegistry {
   /** The same for the events of one target. */
   public boolean noteSeen(String kind, EventTarget target, SeenEffect effect) {
     List<PlannedEvent> before = all();
-    events.replaceAll(
-        (name, each) -> {
-          SeenEffect known = each.seen();
-          boolean isNew = known == null || known.untilMillis() < effect.untilMillis();
-          boolean isMeant =
-              name.kind().equals(kind)
-                  && name.target().equals(target.identity())
-                  && name.fromMillis() < effect.untilMillis()
-                  && !each.event().isStrengthKnown();
-          return isMeant && isNew ? each.withSeen(effect) : each;
-        });
+    events.replaceAll((name, each) -> {
+      SeenEffect known = each.seen();
+      boolean isNew = known == null || known.untilMillis() < effect.untilMillis();
+      boolean isMeant =
+          name.kind().equals(kind)
+              && name.target().equals(target.identity())
+              && name.fromMillis() < effect.untilMillis()
+              && !each.event().isStrengthKnown();
+      return isMeant && isNew ? each.withSeen(effect) : each;
+    });
     return !before.equals(all());
   }
 

@@ -130,10 +130,9 @@ public record PlannedEvent(
       return List.of();
     }
     return between(fromMillis - (event.toMillis() - event.fromMillis()), untilMillis).stream()
-        .map(
-            each ->
-                new MaintenanceWindow(
-                    each.kind(), maintenance.node(), each.fromMillis(), each.toMillis()))
+        .map(each ->
+            new MaintenanceWindow(
+                each.kind(), maintenance.node(), each.fromMillis(), each.toMillis()))
         .filter(window -> window.overlaps(fromMillis, untilMillis))
         .toList();
   }

@@ -152,21 +152,20 @@ public final class HistoryExchange {
         .sorted(Comparator.comparingLong(entry -> entry.getValue().askAtMillis()))
         .limit(ASKED_MAX)
         .toList()
-        .forEach(
-            entry -> {
-              Configuration configuration = Objects.requireNonNull(due.get(entry.getKey()));
-              Part part = entry.getValue();
-              boolean owes = owesHistory(configuration);
-              if (owes) {
-                output.send(
-                    configuration.primary(),
-                    new HistoryReply(entry.getKey(), book.since(entry.getKey(), 0)));
-              } else {
-                ask(configuration, part);
-              }
-              boolean ends = owes || configuration.primary().equals(self);
-              parts.put(entry.getKey(), part.asked(ends, nowMillis));
-            });
+        .forEach(entry -> {
+          Configuration configuration = Objects.requireNonNull(due.get(entry.getKey()));
+          Part part = entry.getValue();
+          boolean owes = owesHistory(configuration);
+          if (owes) {
+            output.send(
+                configuration.primary(),
+                new HistoryReply(entry.getKey(), book.since(entry.getKey(), 0)));
+          } else {
+            ask(configuration, part);
+          }
+          boolean ends = owes || configuration.primary().equals(self);
+          parts.put(entry.getKey(), part.asked(ends, nowMillis));
+        });
   }
 
   private Part begin(Configuration configuration, long nowMillis) {

@@ -159,11 +159,10 @@ public final class LoadHistoryStore implements SegmentObserver {
   public List<HistoryPart> news(long sinceMillis) {
     List<HistoryPart> parts = new ArrayList<>();
     parts.add(new HistoryPart(HistoryPart.NODE, HistoryCodec.encode(node, sinceMillis)));
-    segments.forEach(
-        (segment, history) -> {
-          long from = Math.min(sinceMillis, reportedFromMillis.getOrDefault(segment, sinceMillis));
-          parts.add(new HistoryPart(segment, HistoryCodec.encode(history, from)));
-        });
+    segments.forEach((segment, history) -> {
+      long from = Math.min(sinceMillis, reportedFromMillis.getOrDefault(segment, sinceMillis));
+      parts.add(new HistoryPart(segment, HistoryCodec.encode(history, from)));
+    });
     reportedFromMillis.clear();
     return parts;
   }

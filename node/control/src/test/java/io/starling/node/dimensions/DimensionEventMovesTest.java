@@ -211,25 +211,24 @@ class DimensionEventMovesTest {
     @Override
     public List<SegmentSnapshot> segments() {
       return configurations.all().stream()
-          .map(
-              each -> {
-                boolean leads = each.primary().equals(NODES.get(index));
-                return new SegmentSnapshot(
-                    each,
-                    true,
-                    true,
-                    true,
-                    leads,
-                    leads,
-                    false,
-                    false,
-                    1,
-                    0,
-                    100,
-                    NODES.stream().filter(id -> leads && !id.equals(each.primary())).toList(),
-                    List.of(),
-                    null);
-              })
+          .map(each -> {
+            boolean leads = each.primary().equals(NODES.get(index));
+            return new SegmentSnapshot(
+                each,
+                true,
+                true,
+                true,
+                leads,
+                leads,
+                false,
+                false,
+                1,
+                0,
+                100,
+                NODES.stream().filter(id -> leads && !id.equals(each.primary())).toList(),
+                List.of(),
+                null);
+          })
           .toList();
     }
 

@@ -58,15 +58,14 @@ public final class CoAccessExchange {
       return;
     }
     byRecipient(loops)
-        .forEach(
-            (node, pairs) -> {
-              sentAtNanos = nowNanos;
-              if (node.equals(self)) {
-                receive(self, pairs, nowNanos);
-              } else {
-                send.accept(node, pairs);
-              }
-            });
+        .forEach((node, pairs) -> {
+          sentAtNanos = nowNanos;
+          if (node.equals(self)) {
+            receive(self, pairs, nowNanos);
+          } else {
+            send.accept(node, pairs);
+          }
+        });
   }
 
   private SortedMap<NodeId, List<SegmentPair>> byRecipient(List<ChainSummary> loops) {

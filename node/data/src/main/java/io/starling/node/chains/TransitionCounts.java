@@ -67,21 +67,20 @@ final class TransitionCounts<T> {
       return List.of();
     }
     List<Transition<T>> found = new ArrayList<>();
-    pairs.forEach(
-        (hash, pair, count, usual) -> {
-          double firsts = asFirst[bucket(pair.first().hashCode())];
-          double seconds = asSecond[bucket(pair.second().hashCode())];
-          double chance = Math.max(firsts * seconds / total, controls[bucket(hash)]);
-          if (isSignificant(count, chance, Math.min(firsts, seconds))) {
-            found.add(
-                new Transition<>(
-                    pair.first(),
-                    pair.second(),
-                    count * ratePerSample,
-                    firsts * ratePerSample,
-                    chance * ratePerSample));
-          }
-        });
+    pairs.forEach((hash, pair, count, usual) -> {
+      double firsts = asFirst[bucket(pair.first().hashCode())];
+      double seconds = asSecond[bucket(pair.second().hashCode())];
+      double chance = Math.max(firsts * seconds / total, controls[bucket(hash)]);
+      if (isSignificant(count, chance, Math.min(firsts, seconds))) {
+        found.add(
+            new Transition<>(
+                pair.first(),
+                pair.second(),
+                count * ratePerSample,
+                firsts * ratePerSample,
+                chance * ratePerSample));
+      }
+    });
     pairs.letSecondPass();
     total = decayed(total);
     for (int i = 0; i < BUCKETS; i++) {

@@ -45,17 +45,16 @@ final class EvictionRequests {
         byPrimary.computeIfAbsent(primary, unused -> new ArrayList<>()).add(segment);
       }
     }
-    byPrimary.forEach(
-        (primary, backups) -> {
-          long keys = backups.stream().mapToLong(it -> VictimPool.evictableKeys(it, policy)).sum();
-          long tombstones = backups.stream().mapToLong(EvictionRequests::tombstoneCount).sum();
-          long bytes = Math.ceilDiv(share.applyAsLong(keys), 2);
-          Sent last = sent.get(primary);
-          if (bytes > 0 && (last == null || last.tombstones() != tombstones)) {
-            VictimPool.draw(backups, policy, random).requestEviction(bytes);
-            sent.put(primary, new Sent(nowNanos, tombstones));
-          }
-        });
+    byPrimary.forEach((primary, backups) -> {
+      long keys = backups.stream().mapToLong(it -> VictimPool.evictableKeys(it, policy)).sum();
+      long tombstones = backups.stream().mapToLong(EvictionRequests::tombstoneCount).sum();
+      long bytes = Math.ceilDiv(share.applyAsLong(keys), 2);
+      Sent last = sent.get(primary);
+      if (bytes > 0 && (last == null || last.tombstones() != tombstones)) {
+        VictimPool.draw(backups, policy, random).requestEviction(bytes);
+        sent.put(primary, new Sent(nowNanos, tombstones));
+      }
+    });
   }
 
   private static long tombstoneCount(EvictableSegment segment) {

@@ -58,13 +58,12 @@ final class KeyUse {
   /** A command on one key counts once, however often it has looked at the key or changed it. */
   void used(CommandView view, long nowNanos) {
     @Nullable Key[] last = new Key[1];
-    view.forEachKey(
-        key -> {
-          if (!Objects.equals(key, last[0])) {
-            last[0] = key;
-            used(key.placementHash(), nowNanos);
-          }
-        });
+    view.forEachKey(key -> {
+      if (!Objects.equals(key, last[0])) {
+        last[0] = key;
+        used(key.placementHash(), nowNanos);
+      }
+    });
   }
 
   /** A key was read or written. */

@@ -204,12 +204,11 @@ final class Forwards {
     expandAll();
     return byId.values().stream()
         .map(Forwarded::attempt)
-        .noneMatch(
-            other ->
-                other.turn() < attempt.turn()
-                    && other.request().connection() == request.connection()
-                    && other.request().segment() == request.segment()
-                    && other.mayWrite());
+        .noneMatch(other ->
+            other.turn() < attempt.turn()
+                && other.request().connection() == request.connection()
+                && other.request().segment() == request.segment()
+                && other.mayWrite());
   }
 
   private static int bucketOf(SegmentRequest request) {
@@ -262,12 +261,11 @@ final class Forwards {
   void postpone(Predicate<Forwarded> which, long nowNanos) {
     long until = nowNanos + timeoutNanos;
     byId.values()
-        .forEach(
-            each -> {
-              if (which.test(each)) {
-                each.postpone(until);
-              }
-            });
+        .forEach(each -> {
+          if (which.test(each)) {
+            each.postpone(until);
+          }
+        });
   }
 
   /** Removes some, in the order in which they were sent. */
@@ -287,17 +285,16 @@ final class Forwards {
   void adopted(int segment, NodeId primary, Predicate<NodeId> silent, long nowNanos) {
     doubt(segment, receiver -> !receiver.equals(primary), nowNanos);
     byId.values()
-        .forEach(
-            each -> {
-              Attempt attempt = each.attempt();
-              boolean inVain =
-                  attempt.request().segment() == segment
-                      && !each.to().equals(primary)
-                      && silent.test(each.to());
-              if (inVain) {
-                each.giveUpBy(nowNanos + (attempt.mayWrite() ? doubtMaxNanos : 0));
-              }
-            });
+        .forEach(each -> {
+          Attempt attempt = each.attempt();
+          boolean inVain =
+              attempt.request().segment() == segment
+                  && !each.to().equals(primary)
+                  && silent.test(each.to());
+          if (inVain) {
+            each.giveUpBy(nowNanos + (attempt.mayWrite() ? doubtMaxNanos : 0));
+          }
+        });
   }
 
   /**
@@ -307,16 +304,15 @@ final class Forwards {
   void doubt(int segment, Predicate<NodeId> receivers, long nowNanos) {
     expandAll();
     byId.values()
-        .forEach(
-            each -> {
-              Attempt attempt = each.attempt();
-              if (attempt.request().segment() == segment
-                  && attempt.line() == null
-                  && !attempt.isFollowerRead()
-                  && receivers.test(each.to())) {
-                order.doubt(attempt, nowNanos);
-              }
-            });
+        .forEach(each -> {
+          Attempt attempt = each.attempt();
+          if (attempt.request().segment() == segment
+              && attempt.line() == null
+              && !attempt.isFollowerRead()
+              && receivers.test(each.to())) {
+            order.doubt(attempt, nowNanos);
+          }
+        });
   }
 
   /**

@@ -56,12 +56,11 @@ final class SentRuns {
 
   /** Removes the answered runs, and those that pass a test. The latter go to a consumer first. */
   void expand(Predicate<WaitingRun> old, Consumer<Sent> expand) {
-    all.removeIf(
-        sent -> {
-          if (sent.requests.waiting() != 0 && old.test(sent.requests)) {
-            expand.accept(sent);
-          }
-          return sent.requests.waiting() == 0;
-        });
+    all.removeIf(sent -> {
+      if (sent.requests.waiting() != 0 && old.test(sent.requests)) {
+        expand.accept(sent);
+      }
+      return sent.requests.waiting() == 0;
+    });
   }
 }

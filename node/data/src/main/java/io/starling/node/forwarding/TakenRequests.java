@@ -24,11 +24,10 @@ final class TakenRequests {
       handBack.accept(attempt);
     } else if (!attempt.isAnswered()) {
       attempts.addLast(attempt);
-      attempt.whenNotServed(
-          returned -> {
-            attempts.remove(returned);
-            handBack.accept(returned);
-          });
+      attempt.whenNotServed(returned -> {
+        attempts.remove(returned);
+        handBack.accept(returned);
+      });
     }
   }
 
@@ -38,13 +37,12 @@ final class TakenRequests {
 
   /** Expands the runs that pass a test, and lets go of those that are answered. */
   void expand(Predicate<WaitingRun> which, long timeoutNanos) {
-    runs.removeIf(
-        run -> {
-          if (run.waiting() != 0 && which.test(run)) {
-            run.expand(timeoutNanos, (attempt, index) -> attempts.addLast(attempt));
-          }
-          return run.waiting() == 0;
-        });
+    runs.removeIf(run -> {
+      if (run.waiting() != 0 && which.test(run)) {
+        run.expand(timeoutNanos, (attempt, index) -> attempts.addLast(attempt));
+      }
+      return run.waiting() == 0;
+    });
   }
 
   /** At least the number of those that wait. */

@@ -85,9 +85,8 @@ public final class HotKeys {
   public void letSecondPass() {
     TreeMap<Long, HotKey> found = new TreeMap<>();
     reads.forEach((hash, key, recent, usual) -> found.put(hash, hotKey(key, recent, 0, usual)));
-    writes.forEach(
-        (hash, key, recent, usual) ->
-            found.merge(hash, hotKey(key, 0, recent, usual), HotKeys::plus));
+    writes.forEach((hash, key, recent, usual) ->
+        found.merge(hash, hotKey(key, 0, recent, usual), HotKeys::plus));
     hottest =
         found.values().stream()
             .filter(key -> key.perSecond() >= SAMPLES_MIN * PER_SECOND)

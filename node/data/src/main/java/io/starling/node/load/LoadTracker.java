@@ -124,15 +124,14 @@ public final class LoadTracker {
   public void project() {
     List<SegmentLoad> segments = new ArrayList<>();
     List<AheadSum> sums = expectations.momentsSeconds().stream().map(at -> new AheadSum()).toList();
-    series.forEach(
-        (segment, each) -> {
-          List<ExpectedDemand> expected = expectations.of(segment);
-          SegmentLoad load = each.load(cost, amplification.factor(), prices, related, expectations);
-          segments.add(load);
-          for (int i = 0; i < sums.size(); i++) {
-            sums.get(i).add(load.recent().here(), load.ahead().get(i).here(), expected.get(i));
-          }
-        });
+    series.forEach((segment, each) -> {
+      List<ExpectedDemand> expected = expectations.of(segment);
+      SegmentLoad load = each.load(cost, amplification.factor(), prices, related, expectations);
+      segments.add(load);
+      for (int i = 0; i < sums.size(); i++) {
+        sums.get(i).add(load.recent().here(), load.ahead().get(i).here(), expected.get(i));
+      }
+    });
     publish(segments, ahead(sums));
   }
 
@@ -163,18 +162,16 @@ public final class LoadTracker {
     }
     double[] latestCores = new double[booked.length];
     double[] latestWork = new double[booked.length];
-    series.forEach(
-        (segment, each) -> {
-          latestCores[segment % booked.length] += cost.cores(each.latest());
-          latestWork[segment % booked.length] +=
-              WorkCost.work(each.latest(), each.last().primary()).here();
-        });
+    series.forEach((segment, each) -> {
+      latestCores[segment % booked.length] += cost.cores(each.latest());
+      latestWork[segment % booked.length] +=
+          WorkCost.work(each.latest(), each.last().primary()).here();
+    });
     return IntStream.range(0, booked.length)
-        .mapToObj(
-            loop ->
-                byLoop
-                    .get(loop)
-                    .load(booked[loop], loopCapacity(), latestCores[loop], latestWork[loop]))
+        .mapToObj(loop ->
+            byLoop
+                .get(loop)
+                .load(booked[loop], loopCapacity(), latestCores[loop], latestWork[loop]))
         .toList();
   }
 
@@ -239,9 +236,8 @@ public final class LoadTracker {
     nanos.keySet().retainAll(series.keySet());
     double local = nanos.values().stream().mapToLong(Long::longValue).sum();
     if (local > 0) {
-      nanos.forEach(
-          (segment, own) ->
-              Objects.requireNonNull(series.get(segment)).coordinated(own * all / local / 1e9));
+      nanos.forEach((segment, own) ->
+          Objects.requireNonNull(series.get(segment)).coordinated(own * all / local / 1e9));
     }
   }
 
@@ -256,9 +252,8 @@ public final class LoadTracker {
     }
     double evaluated = nanos.values().stream().mapToLong(Long::longValue).sum() / 1e9;
     double ratio = Math.min(PAUSE_MAX, loop.pacedSeconds() / evaluated);
-    nanos.forEach(
-        (segment, own) ->
-            Objects.requireNonNull(series.get(segment)).paced(Math.round(own * ratio)));
+    nanos.forEach((segment, own) ->
+        Objects.requireNonNull(series.get(segment)).paced(Math.round(own * ratio)));
     return evaluated * ratio;
   }
 
@@ -331,9 +326,8 @@ public final class LoadTracker {
   /** Of what several loops see of a peer the shortest: it waited least for a busy loop. */
   private static SortedMap<NodeId, Long> roundTrips(List<LoopMeasure> loops) {
     TreeMap<NodeId, Long> shortest = new TreeMap<>();
-    loops.forEach(
-        loop ->
-            loop.roundTripNanos().forEach((peer, nanos) -> shortest.merge(peer, nanos, Math::min)));
+    loops.forEach(loop ->
+        loop.roundTripNanos().forEach((peer, nanos) -> shortest.merge(peer, nanos, Math::min)));
     return Collections.unmodifiableSortedMap(shortest);
   }
 }

@@ -74,12 +74,9 @@ final class LoopSeries {
   /** Adds the last interval's {@link LoopMeasure#coordinatedNanos} to sums by segment. */
   void addCoordinatedNanos(SortedMap<Integer, Long> sums) {
     last.coordinatedNanos()
-        .forEach(
-            (segment, total) ->
-                sums.merge(
-                    segment,
-                    total - before.coordinatedNanos().getOrDefault(segment, 0L),
-                    Long::sum));
+        .forEach((segment, total) ->
+            sums.merge(
+                segment, total - before.coordinatedNanos().getOrDefault(segment, 0L), Long::sum));
   }
 
   LoopLoad load(

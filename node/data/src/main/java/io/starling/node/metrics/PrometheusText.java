@@ -34,16 +34,15 @@ public final class PrometheusText {
   public static String of(MetricRegistry registry, Predicate<String> wanted) {
     StringBuilder out = new StringBuilder(4096);
     new TreeMap<>(registry.getMetrics())
-        .forEach(
-            (name, metric) -> {
-              if (!(metric instanceof Family family)) {
-                throw new IllegalStateException(
-                    name + " has no help text; register it through NodeMetrics");
-              }
-              if (wanted.test(name)) {
-                new PrometheusText(out, name).append(family);
-              }
-            });
+        .forEach((name, metric) -> {
+          if (!(metric instanceof Family family)) {
+            throw new IllegalStateException(
+                name + " has no help text; register it through NodeMetrics");
+          }
+          if (wanted.test(name)) {
+            new PrometheusText(out, name).append(family);
+          }
+        });
     return out.toString();
   }
 

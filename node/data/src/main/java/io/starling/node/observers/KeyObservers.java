@@ -83,12 +83,11 @@ public final class KeyObservers {
   /** Expiry or eviction has made changes, by itself or during a read. */
   public void removed(CommandView view) {
     if (hasAny() && view.expiredFields() > 0) {
-      view.forEachChangedKey(
-          (database, key, removed) -> {
-            if (!removed) {
-              watches.changed(new DatabaseKey(database, key));
-            }
-          });
+      view.forEachChangedKey((database, key, removed) -> {
+        if (!removed) {
+          watches.changed(new DatabaseKey(database, key));
+        }
+      });
     }
     if (isTracked()) {
       publishChanges(view, 0);
@@ -128,12 +127,11 @@ public final class KeyObservers {
           view, view.expiredKeys() + view.expiredFields() > 0 ? 0 : view.context().tracker());
     }
     if (hasAny()) {
-      view.forEachChangedKey(
-          (database, key, removed) -> {
-            DatabaseKey changed = new DatabaseKey(database, key);
-            watches.changed(changed);
-            waits.changed(changed);
-          });
+      view.forEachChangedKey((database, key, removed) -> {
+        DatabaseKey changed = new DatabaseKey(database, key);
+        watches.changed(changed);
+        waits.changed(changed);
+      });
     }
   }
 

@@ -340,10 +340,9 @@ public final class ClusterTime {
     List<Reading> present = readings.values().stream().filter(each -> each.isPresent(now)).toList();
     List<Reading> disagreeing =
         present.stream()
-            .filter(
-                each ->
-                    !each.isWithin(
-                        each.trust == Trust.DISTRUSTED ? RETURN_MILLIS : TOLERANCE_MILLIS, own))
+            .filter(each ->
+                !each.isWithin(
+                    each.trust == Trust.DISTRUSTED ? RETURN_MILLIS : TOLERANCE_MILLIS, own))
             .toList();
     return 2 * disagreeing.size() <= present.size()
         ? ClockReport.AGREED

@@ -87,11 +87,10 @@ public final class Pings {
             .filter(millis -> millis >= 0)
             .sorted()
             .toList();
-    peers.forEach(
-        (node, peer) -> {
-          int yours = peer.usualMillis(nanos);
-          output.accept(node, new Ping(nanos, vitals, yours, medianWithout(usual, yours)));
-        });
+    peers.forEach((node, peer) -> {
+      int yours = peer.usualMillis(nanos);
+      output.accept(node, new Ping(nanos, vitals, yours, medianWithout(usual, yours)));
+    });
     time.tick(peers.size() + 1, now);
   }
 
@@ -152,18 +151,17 @@ public final class Pings {
     List<Ping> pings = new ArrayList<>();
     List<NodeId> silent = new ArrayList<>();
     TreeMap<NodeId, Integer> distances = new TreeMap<>();
-    peers.forEach(
-        (node, peer) -> {
-          if (peer.latest != null && now.monotonicNanos() - peer.pingedUsAtNanos < OPINION_NANOS) {
-            pings.add(withoutDistance(peer.latest, peer.distance.millis()));
-          }
-          if (peer.distance.millis() != PingMessage.UNKNOWN) {
-            distances.put(node, peer.distance.millis());
-          }
-          if (peer.isSilent(now.monotonicNanos())) {
-            silent.add(node);
-          }
-        });
+    peers.forEach((node, peer) -> {
+      if (peer.latest != null && now.monotonicNanos() - peer.pingedUsAtNanos < OPINION_NANOS) {
+        pings.add(withoutDistance(peer.latest, peer.distance.millis()));
+      }
+      if (peer.distance.millis() != PingMessage.UNKNOWN) {
+        distances.put(node, peer.distance.millis());
+      }
+      if (peer.isSilent(now.monotonicNanos())) {
+        silent.add(node);
+      }
+    });
     return new PeerExperience(pings, silent, lateness.median(), time.report(now), distances);
   }
 

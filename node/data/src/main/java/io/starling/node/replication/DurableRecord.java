@@ -139,13 +139,12 @@ final class DurableRecord {
     if (complete) {
       noteComplete();
     }
-    write(
-        () -> {
-          if (chain.known().epoch() == epoch && isStillWritten(equal)) {
-            marks = writtenMarks;
-            then.run();
-          }
-        });
+    write(() -> {
+      if (chain.known().epoch() == epoch && isStillWritten(equal)) {
+        marks = writtenMarks;
+        then.run();
+      }
+    });
   }
 
   /**
@@ -157,13 +156,12 @@ final class DurableRecord {
     CopyMarks staged = writtenMarks.stagedAs(new Staged(epoch + 1, term));
     writtenMarks = staged;
 
-    write(
-        () -> {
-          if (chain.known().epoch() == epoch && isStillWritten(staged)) {
-            marks = writtenMarks;
-            then.run();
-          }
-        });
+    write(() -> {
+      if (chain.known().epoch() == epoch && isStillWritten(staged)) {
+        marks = writtenMarks;
+        then.run();
+      }
+    });
   }
 
   /** A gap since then takes back neither a base nor a staging. */

@@ -215,12 +215,11 @@ final class EpochRecovery implements Role {
     long restored = suspectsCount ? baseLostToDamage() : 0;
 
     List<Source> counted = new ArrayList<>();
-    summaries.forEach(
-        (member, summary) -> {
-          if (suspectsCount || !summary.suspect()) {
-            counted.add(held(member, summary, restored));
-          }
-        });
+    summaries.forEach((member, summary) -> {
+      if (suspectsCount || !summary.suspect()) {
+        counted.add(held(member, summary, restored));
+      }
+    });
     if (suspectsCount || !isOwnSuspect()) {
       counted.add(held(context.self(), replica.local().summary(), restored));
     }

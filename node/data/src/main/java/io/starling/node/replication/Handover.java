@@ -321,9 +321,8 @@ final class Handover {
     return (oldest == null || oldest.createdAtNanos() - since > 0)
         && parties.concerned(wanted).stream()
             .map(followers::find)
-            .allMatch(
-                each ->
-                    each == null || !pending.isOwed(each.slot(), each.followsSinceNanos(), since));
+            .allMatch(each ->
+                each == null || !pending.isOwed(each.slot(), each.followsSinceNanos(), since));
   }
 
   /**

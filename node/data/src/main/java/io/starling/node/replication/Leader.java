@@ -280,11 +280,10 @@ final class Leader implements Role, FollowerMessages.Listener {
       resigning = true;
       state
           .record()
-          .markSuspect(
-              () -> {
-                resignsTo = next.get();
-                proposeResignation();
-              });
+          .markSuspect(() -> {
+            resignsTo = next.get();
+            proposeResignation();
+          });
     }
   }
 

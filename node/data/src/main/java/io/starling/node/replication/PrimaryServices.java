@@ -129,14 +129,13 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
   public boolean mayHold(DatabaseKey key, Predicate<EntryHeader> matches) {
     return replica
         .damage()
-        .tryRead(
-            () -> {
-              EntryHeader header =
-                  replica
-                      .view(queue.changes(), context.now().wallMillis(), () -> false)
-                      .peek(key.database(), key.key());
-              return header != null && matches.test(header);
-            })
+        .tryRead(() -> {
+          EntryHeader header =
+              replica
+                  .view(queue.changes(), context.now().wallMillis(), () -> false)
+                  .peek(key.database(), key.key());
+          return header != null && matches.test(header);
+        })
         .orElse(true);
   }
 

@@ -69,10 +69,9 @@ public final class ReplicaLoad {
     long bytes =
         TransactionRequests.commandsOf(request.arguments()).orElse(List.of()).stream()
             .limit(ESTIMATED_COMMANDS_MAX)
-            .map(
-                inner ->
-                    new SegmentRequest(request.segment(), inner, request.levels())
-                        .in(request.context()))
+            .map(inner ->
+                new SegmentRequest(request.segment(), inner, request.levels())
+                    .in(request.context()))
             .mapToLong(inner -> pagedReplyBytesOfOne(replica, inner))
             .sum();
     return Math.min(bytes, Limits.REPLY_BYTES_MAX);

@@ -45,13 +45,12 @@ final class Scrub {
   }
 
   private void begin(Optional<ReplicaState> next) {
-    next.ifPresent(
-        replica -> {
-          SegmentCopy own = replica.ownCopy();
-          current = replica;
-          copy = own;
-          scrubber = new Scrubber(own);
-        });
+    next.ifPresent(replica -> {
+      SegmentCopy own = replica.ownCopy();
+      current = replica;
+      copy = own;
+      scrubber = new Scrubber(own);
+    });
   }
 
   /** The next replica that has a copy, wrapping around. */

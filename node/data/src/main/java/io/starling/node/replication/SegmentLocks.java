@@ -140,15 +140,14 @@ final class SegmentLocks implements LockQueue.Server {
             && (copy.census().intents().isEmpty()
                 || replica
                     .damage()
-                    .tryRead(
-                        () -> {
-                          active = true;
-                          CommandView view =
-                              replica.view(List.of(), context.now().wallMillis(), () -> false);
-                          view.enterSegment(replica.segment());
-                          participant.restoreLocks(view, copy.census().intents());
-                          return true;
-                        })
+                    .tryRead(() -> {
+                      active = true;
+                      CommandView view =
+                          replica.view(List.of(), context.now().wallMillis(), () -> false);
+                      view.enterSegment(replica.segment());
+                      participant.restoreLocks(view, copy.census().intents());
+                      return true;
+                    })
                     .isPresent());
   }
 
@@ -201,23 +200,22 @@ final class SegmentLocks implements LockQueue.Server {
    * A step's write was queued or sent. The locks of an intent that it removes end at its commit.
    */
   void written(ChangeSet changes) {
-    changes.forEach(
-        (key, change) -> {
-          TransactionRecord record = change.isRemoval() ? TransactionRecord.of(key) : null;
-          if (record != null && record.kind() == TransactionRecord.Kind.INTENT) {
-            Waiter waiter =
-                new Waiter(
-                    Reply.OK,
-                    false,
-                    outcome -> {
-                      if (outcome.equals(Reply.OK) && isGone(record)) {
-                        participant.releaseResolved(record);
-                      }
-                    });
-            pending.awaitCommit(key, waiter);
-            waiter.answerIfDone();
-          }
-        });
+    changes.forEach((key, change) -> {
+      TransactionRecord record = change.isRemoval() ? TransactionRecord.of(key) : null;
+      if (record != null && record.kind() == TransactionRecord.Kind.INTENT) {
+        Waiter waiter =
+            new Waiter(
+                Reply.OK,
+                false,
+                outcome -> {
+                  if (outcome.equals(Reply.OK) && isGone(record)) {
+                    participant.releaseResolved(record);
+                  }
+                });
+        pending.awaitCommit(key, waiter);
+        waiter.answerIfDone();
+      }
+    });
   }
 
   private Optional<Key> lostPart(TransactionRecord record) {
@@ -286,11 +284,10 @@ final class SegmentLocks implements LockQueue.Server {
   public void resumeSoon() {
     if (!resumeScheduled && !queue.isEmpty()) {
       resumeScheduled = true;
-      context.atEndOfTurn(
-          () -> {
-            resumeScheduled = false;
-            resume();
-          });
+      context.atEndOfTurn(() -> {
+        resumeScheduled = false;
+        resume();
+      });
     }
   }
 

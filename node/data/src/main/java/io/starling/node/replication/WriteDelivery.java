@@ -87,16 +87,15 @@ final class WriteDelivery {
   /** Sends again what has been without an answer for a while. */
   void resend() {
 
-    pending.forEach(
-        write -> {
-          if (write.bytes() > context.settings().sync().frameBytes()
-              || context.backlog().throttles(write)) {
-            resendIfLost(write);
-          } else if (isOverdue(write)) {
-            write.sentAgain(context.nanos());
-            lacking(write).forEach(each -> context.output().send(each.node(), append(write)));
-          }
-        });
+    pending.forEach(write -> {
+      if (write.bytes() > context.settings().sync().frameBytes()
+          || context.backlog().throttles(write)) {
+        resendIfLost(write);
+      } else if (isOverdue(write)) {
+        write.sentAgain(context.nanos());
+        lacking(write).forEach(each -> context.output().send(each.node(), append(write)));
+      }
+    });
   }
 
   /**

@@ -134,11 +134,10 @@ public final class ConnectionOrder implements SegmentRouter {
         segment,
         known,
         reply ->
-            later.execute(
-                () -> {
-                  catchUp();
-                  then.accept(reply);
-                }));
+            later.execute(() -> {
+              catchUp();
+              then.accept(reply);
+            }));
   }
 
   @Override

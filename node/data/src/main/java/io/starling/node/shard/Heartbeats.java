@@ -134,12 +134,11 @@ final class Heartbeats {
     }
     requests
         .tookNanos(grantor, answer, nowNanos)
-        .ifPresent(
-            nanos -> {
-              roundTrips.took(grantor, nanos);
-              delays.answered(grantor, nanos);
-              context.stalls().answered(grantor, nanos, nowNanos);
-            });
+        .ifPresent(nanos -> {
+          roundTrips.took(grantor, nanos);
+          delays.answered(grantor, nanos);
+          context.stalls().answered(grantor, nanos, nowNanos);
+        });
     requests.answered(
         grantor,
         answer,
@@ -165,11 +164,8 @@ final class Heartbeats {
     if (nowNanos - renewAtNanos >= 0) {
       renewAtNanos = nowNanos + untilNextRenewal(now);
       byGrantor(context.schedule().possiblePrimaries(replicas::get))
-          .forEach(
-              (peer, asked) ->
-                  requests
-                      .ask(peer, asked, nowNanos)
-                      .forEach(message -> output.send(peer, message)));
+          .forEach((peer, asked) ->
+              requests.ask(peer, asked, nowNanos).forEach(message -> output.send(peer, message)));
     }
   }
 
@@ -191,9 +187,8 @@ final class Heartbeats {
       renewAtNanos = now.monotonicNanos();
     } else if (!segments.isEmpty()) {
       byGrantor(segments.stream().map(segment -> requireNonNull(replicas.get(segment))).toList())
-          .forEach(
-              (peer, asked) ->
-                  output.send(peer, requests.askAtOnce(peer, asked, now.monotonicNanos())));
+          .forEach((peer, asked) ->
+              output.send(peer, requests.askAtOnce(peer, asked, now.monotonicNanos())));
     }
   }
 

@@ -301,13 +301,12 @@ public final class Shard {
   /** Sets where segments should move. Only their open primaries act on it. */
   public void setTargets(SortedMap<Integer, TargetConfiguration> targets, Now now) {
     context.step(now);
-    targets.forEach(
-        (segment, target) -> {
-          Replica replica = replicas.get(segment);
-          if (replica != null) {
-            replica.setTarget(target);
-          }
-        });
+    targets.forEach((segment, target) -> {
+      Replica replica = replicas.get(segment);
+      if (replica != null) {
+        replica.setTarget(target);
+      }
+    });
   }
 
   /** Sets this loop's bandwidth for moves; infinity removes the limit. */
@@ -400,13 +399,10 @@ public final class Shard {
       if (copy != null && copy.census().hasTransactionRecords() && replica.isServing()) {
         copy.census()
             .records(kind)
-            .forEach(
-                record ->
-                    found.add(
-                        new TransactionRecovery.Stored(
-                            replica.segment(),
-                            record,
-                            ReplicaLoad.isLargeIntent(replica, record))));
+            .forEach(record ->
+                found.add(
+                    new TransactionRecovery.Stored(
+                        replica.segment(), record, ReplicaLoad.isLargeIntent(replica, record))));
       }
     }
     return found;

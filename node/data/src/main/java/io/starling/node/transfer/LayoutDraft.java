@@ -65,10 +65,9 @@ final class LayoutDraft {
     List<Postponement> earlier = before.state().getPostponedList();
     long lengthMillis =
         earlier.stream()
-            .filter(
-                each ->
-                    each.getPrefix().equals(prefix)
-                        && wallMillis - each.getUntilMillis() < POSTPONEMENT_MAX.toMillis())
+            .filter(each ->
+                each.getPrefix().equals(prefix)
+                    && wallMillis - each.getUntilMillis() < POSTPONEMENT_MAX.toMillis())
             .mapToLong(each -> Math.min(POSTPONEMENT_MAX.toMillis(), 2 * each.getLengthMillis()))
             .findFirst()
             .orElse(POSTPONEMENT_MIN.toMillis());

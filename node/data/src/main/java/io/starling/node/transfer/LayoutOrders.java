@@ -205,10 +205,9 @@ public record LayoutOrders(
           .addAllMoves(moves().stream().filter(move -> !move.getPlaceholder()).toList());
     } else {
       require(!members.isEmpty(), "a member of the segment is being drained, or is not known yet");
-      members.forEach(
-          node ->
-              draft.next.addNextMembers(
-                  FirstMember.newBuilder().setHigh(node.high()).setLow(node.low())));
+      members.forEach(node ->
+          draft.next.addNextMembers(
+              FirstMember.newBuilder().setHigh(node.high()).setLow(node.low())));
     }
   }
 
@@ -233,12 +232,11 @@ public record LayoutOrders(
         LayoutTask.all(layout).reversed().stream()
             .filter(each -> each.segments().getFirst() == segment)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        "segment "
-                            + segment
-                            + " is not being split or merged, and no group in it is changing"));
+            .orElseThrow(() ->
+                new RefusedException(
+                    "segment "
+                        + segment
+                        + " is not being split or merged, and no group in it is changing"));
     return switch (task) {
       case LayoutTask.Reslotting reslotting -> cancel(reslotting);
       case LayoutTask.Grouping(SegmentLayout unused, KeyGroup group) ->
@@ -248,9 +246,8 @@ public record LayoutOrders(
 
   private List<KeyGroup> formingIn(int home) {
     return groups().stream()
-        .filter(
-            group ->
-                group.getHome() == home && !group.getRemoving() && !SegmentLayout.isFormed(group))
+        .filter(group ->
+            group.getHome() == home && !group.getRemoving() && !SegmentLayout.isFormed(group))
         .toList();
   }
 

@@ -79,11 +79,8 @@ public sealed interface LayoutTask {
   static List<LayoutTask> all(SegmentLayout layout) {
     return Stream.<LayoutTask>concat(
             layout.state().getGroupsList().stream()
-                .filter(
-                    group ->
-                        group.getRemoving()
-                            ? !group.getSuspended()
-                            : !SegmentLayout.isFormed(group))
+                .filter(group ->
+                    group.getRemoving() ? !group.getSuspended() : !SegmentLayout.isFormed(group))
                 .map(group -> new Grouping(layout, group)),
             layout.state().getMovesList().stream()
                 .filter(move -> !move.getPlaceholder())
@@ -94,10 +91,8 @@ public sealed interface LayoutTask {
   /** How many slots of a range its segment owns. */
   static int slotsOf(SegmentLayout layout, SegmentLayout.Range within) {
     return layout.rangesOf(within.segment()).stream()
-        .mapToInt(
-            own ->
-                Math.max(
-                    0, Math.min(own.end(), within.end()) - Math.max(own.first(), within.first())))
+        .mapToInt(own ->
+            Math.max(0, Math.min(own.end(), within.end()) - Math.max(own.first(), within.first())))
         .sum();
   }
 

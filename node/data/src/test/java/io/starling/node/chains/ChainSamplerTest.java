@@ -95,12 +95,11 @@ class ChainSamplerTest {
   @Test
   void findsNothingWhenClientsHaveDifferentHotSegments() {
     List<ChainSampler.Connection> clients = Stream.generate(sampler::connect).limit(8).toList();
-    assertNeverFindsAnything(
-        () -> {
-          for (int i = 0; i < clients.size(); i++) {
-            clients.get(i).accessed(4 * i + zipf(4));
-          }
-        });
+    assertNeverFindsAnything(() -> {
+      for (int i = 0; i < clients.size(); i++) {
+        clients.get(i).accessed(4 * i + zipf(4));
+      }
+    });
   }
 
   @Test
@@ -112,13 +111,12 @@ class ChainSamplerTest {
   @Test
   void neverPairsTheCommandsOfDifferentConnections() {
     ChainSampler.Connection other = sampler.connect();
-    assertNeverFindsAnything(
-        () -> {
-          send("get", "user:");
-          access(1);
-          other.command("set", new byte[] {'k'});
-          other.accessed(2);
-        });
+    assertNeverFindsAnything(() -> {
+      send("get", "user:");
+      access(1);
+      other.command("set", new byte[] {'k'});
+      other.accessed(2);
+    });
   }
 
   @Test

@@ -149,14 +149,13 @@ final class DispatchedRuns implements RunDispatcher.Loop {
   /** All messages so far, without the ids of forwards. */
   List<String> sent() {
     return host.sent.stream()
-        .map(
-            message ->
-                switch (message) {
-                  case Forward forward ->
-                      numberOf(forward.request()) + (forward.resumes() ? " resumes" : "");
-                  case Answer answer -> answer.id() + " is " + text(answer.reply());
-                  default -> message.id() + " is refused";
-                })
+        .map(message ->
+            switch (message) {
+              case Forward forward ->
+                  numberOf(forward.request()) + (forward.resumes() ? " resumes" : "");
+              case Answer answer -> answer.id() + " is " + text(answer.reply());
+              default -> message.id() + " is refused";
+            })
         .toList();
   }
 

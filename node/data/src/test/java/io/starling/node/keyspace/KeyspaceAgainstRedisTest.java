@@ -117,11 +117,10 @@ class KeyspaceAgainstRedisTest {
       return Words.of(lot == 0 ? "FLUSHALL" : lot < 5 ? "FLUSHDB" : "DBSIZE");
     }
     return templates.next().stream()
-        .flatMap(
-            word ->
-                Words.text(word).equals("MANY")
-                    ? random.ints(60, 0, 90).mapToObj(Integers::format)
-                    : Stream.of(word))
+        .flatMap(word ->
+            Words.text(word).equals("MANY")
+                ? random.ints(60, 0, 90).mapToObj(Integers::format)
+                : Stream.of(word))
         .toList();
   }
 

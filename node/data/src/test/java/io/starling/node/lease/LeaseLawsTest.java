@@ -134,10 +134,9 @@ class LeaseLawsTest {
       }
       granted.grant(SEGMENT, memberClock.at(now));
       LeaseAnswer answer = new LeaseAnswer(message.nonce(), 0, 1, List.of());
-      arrive(
-          () ->
-              requests.answered(
-                  MEMBER, answer, (segment, epoch, until) -> held.grantedBy(MEMBER, until)));
+      arrive(() ->
+          requests.answered(
+              MEMBER, answer, (segment, epoch, until) -> held.grantedBy(MEMBER, until)));
     }
 
     private void arrive(Runnable what) {

@@ -62,11 +62,9 @@ final class SaturationTest {
   private LoopMeasure busyLoop(long second, double cores) {
     long nanos = second * 1_000_000_000;
     List<SegmentMeasure> segments = new ArrayList<>();
-    counts.forEach(
-        (segment, count) ->
-            segments.add(
-                new SegmentMeasure(
-                    segment, true, 0, 0, 0, 0, KeyShares.NONE, count.apply(second))));
+    counts.forEach((segment, count) ->
+        segments.add(
+            new SegmentMeasure(segment, true, 0, 0, 0, 0, KeyShares.NONE, count.apply(second))));
     SortedMap<Integer, Long> coordinated = new TreeMap<>();
     coordinationCores.forEach((segment, used) -> coordinated.put(segment, (long) (used * nanos)));
     return new LoopMeasure(

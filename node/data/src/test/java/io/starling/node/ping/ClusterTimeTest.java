@@ -277,10 +277,8 @@ final class ClusterTimeTest {
       for (Node node : present) {
         List<Node> peers = new ArrayList<>(List.of(present));
         peers.remove(node);
-        peers.forEach(
-            peer ->
-                node.time.observed(
-                    peer.id, peer.time.answer(node.id, 0, peer.now()), 0, node.now()));
+        peers.forEach(peer ->
+            node.time.observed(peer.id, peer.time.answer(node.id, 0, peer.now()), 0, node.now()));
       }
     }
   }

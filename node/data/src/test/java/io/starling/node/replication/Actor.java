@@ -197,11 +197,10 @@ final class Actor implements ReplicaOutput {
 
   @Override
   public void persist(SegmentRecord record, Runnable then) {
-    disk.addLast(
-        () -> {
-          durable = record;
-          then.run();
-        });
+    disk.addLast(() -> {
+      durable = record;
+      then.run();
+    });
   }
 
   @Override
@@ -276,11 +275,10 @@ final class Actor implements ReplicaOutput {
   /** The worker is held with the disk. */
   @Override
   public void offload(Runnable work, Consumer<RuntimeException> then) {
-    disk.addLast(
-        () -> {
-          work.run();
-          then.accept(workerFailure);
-        });
+    disk.addLast(() -> {
+      work.run();
+      then.accept(workerFailure);
+    });
   }
 
   @Override

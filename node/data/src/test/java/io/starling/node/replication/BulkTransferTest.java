@@ -171,10 +171,8 @@ class BulkTransferTest {
     fill();
     ensemble.actor('d').failWorker(new StoreFullException("as the test wants it"));
     aim("abd");
-    ensemble.passUntil(
-        () ->
-            ensemble.actor('a').events().stream()
-                .anyMatch(ReplicaEvent.LearnerLost.class::isInstance));
+    ensemble.passUntil(() ->
+        ensemble.actor('a').events().stream().anyMatch(ReplicaEvent.LearnerLost.class::isInstance));
     assertNull(ensemble.replica('d').copy());
   }
 

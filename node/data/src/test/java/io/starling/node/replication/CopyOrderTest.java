@@ -100,10 +100,8 @@ class CopyOrderTest {
     ensemble.hold("a>c", Sync.class::isInstance);
     long epoch = ensemble.replica('a').configuration().epoch();
     ensemble.replica('a').leader().orElseThrow().contested();
-    ensemble.passUntil(
-        () ->
-            ensemble.replica('c').configuration().epoch() > epoch
-                && ensemble.replica('a').isServing());
+    ensemble.passUntil(() ->
+        ensemble.replica('c').configuration().epoch() > epoch && ensemble.replica('a').isServing());
     ensemble.submit('a', "SET k 1");
     assertEquals("1", ensemble.valueAt('c', "k"));
   }

@@ -373,11 +373,10 @@ class CopyRepairTest {
         () -> {
           TestNode serving = group.awaitPrimary(0);
           return group.nodes.stream()
-              .allMatch(
-                  node ->
-                      !node.replica(0).marks().suspect()
-                          && !node.replica(0).state().damage().exists()
-                          && node.copy(0).root() == serving.copy(0).root());
+              .allMatch(node ->
+                  !node.replica(0).marks().suspect()
+                      && !node.replica(0).state().damage().exists()
+                      && node.copy(0).root() == serving.copy(0).root());
         });
   }
 

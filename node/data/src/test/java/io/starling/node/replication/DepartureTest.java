@@ -26,13 +26,12 @@ class DepartureTest {
   private void decideUnheardBy(char held) {
     aimAtB();
     ensemble.passUntil(() -> ensemble.replica('b').state().isEqualLearner());
-    ensemble.passUntil(
-        () -> {
-          if (ensemble.replica('b').marks().isStagedFor(epoch('b') + 1)) {
-            ensemble.actor('a').holdDisk();
-          }
-          return ensemble.replica('a').isWedged();
-        });
+    ensemble.passUntil(() -> {
+      if (ensemble.replica('b').marks().isStagedFor(epoch('b') + 1)) {
+        ensemble.actor('a').holdDisk();
+      }
+      return ensemble.replica('a').isWedged();
+    });
     ensemble.hold("a>" + held);
     ensemble.actor('a').releaseDisk();
     ensemble.settle();

@@ -420,11 +420,10 @@ class HandoverTest {
       aim('a', "abc");
     }
     ensemble.mend();
-    ensemble.passUntil(
-        () -> {
-          aim('a', "abd");
-          return ensemble.replica('a').configuration().hasMember(Ensemble.id('d'));
-        });
+    ensemble.passUntil(() -> {
+      aim('a', "abd");
+      return ensemble.replica('a').configuration().hasMember(Ensemble.id('d'));
+    });
   }
 
   @Test

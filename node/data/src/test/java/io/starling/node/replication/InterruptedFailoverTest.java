@@ -42,11 +42,10 @@ class InterruptedFailoverTest {
             message instanceof Sync sync
                 && sync.step() instanceof SyncFrame frame
                 && frame.index() >= frames);
-    ensemble.passUntil(
-        () ->
-            !ensemble.onTheWay("a>b", Sync.class).isEmpty()
-                || ensemble.replica('a').isServing()
-                || ensemble.replica('b').isServing());
+    ensemble.passUntil(() ->
+        !ensemble.onTheWay("a>b", Sync.class).isEmpty()
+            || ensemble.replica('a').isServing()
+            || ensemble.replica('b').isServing());
 
     ensemble.mend();
     ensemble.cutOff('a');

@@ -45,8 +45,7 @@ class LevelSwitchTest {
   private static void assertLevel(int level, Ensemble ensemble) {
     "abc"
         .chars()
-        .forEach(
-            name ->
-                assertEquals(level, ensemble.replica((char) name).configuration().featureLevel()));
+        .forEach(name ->
+            assertEquals(level, ensemble.replica((char) name).configuration().featureLevel()));
   }
 }

@@ -26,9 +26,8 @@ class QuiescenceTest {
 
   private long activeReplicas() {
     return group.nodes.stream()
-        .mapToLong(
-            node ->
-                IntStream.range(0, SEGMENTS).filter(each -> !node.shard.isQuiescent(each)).count())
+        .mapToLong(node ->
+            IntStream.range(0, SEGMENTS).filter(each -> !node.shard.isQuiescent(each)).count())
         .sum();
   }
 

@@ -156,42 +156,40 @@ final class TestNode implements ShardOutput {
 
   @Override
   public void prepareLoad(int segment, StoreExtent expected, Consumer<PreparedLoad> then) {
-    sent.add(
-        all ->
-            then.accept(
-                new PreparedLoad() {
-                  private final FlawedStore store =
-                      new FlawedStore(key -> shard.foundDamaged(segment, key));
+    sent.add(all ->
+        then.accept(
+            new PreparedLoad() {
+              private final FlawedStore store =
+                  new FlawedStore(key -> shard.foundDamaged(segment, key));
 
-                  @Override
-                  public SegmentStore store() {
-                    refuseUnless(roomForCopies);
-                    return store;
-                  }
+              @Override
+              public SegmentStore store() {
+                refuseUnless(roomForCopies);
+                return store;
+              }
 
-                  @Override
-                  public SegmentCopy adopt(DetachedCopy filled) {
-                    stores.put(segment, store);
-                    return filled.attach(segment, store, newLog());
-                  }
+              @Override
+              public SegmentCopy adopt(DetachedCopy filled) {
+                stores.put(segment, store);
+                return filled.attach(segment, store, newLog());
+              }
 
-                  @Override
-                  public SegmentCopy begin() {
-                    return openCopy(segment, Version.ZERO);
-                  }
+              @Override
+              public SegmentCopy begin() {
+                return openCopy(segment, Version.ZERO);
+              }
 
-                  @Override
-                  public void discard() {}
-                }));
+              @Override
+              public void discard() {}
+            }));
   }
 
   @Override
   public void offload(Runnable work, Consumer<RuntimeException> then) {
-    sent.add(
-        all -> {
-          work.run();
-          then.accept(null);
-        });
+    sent.add(all -> {
+      work.run();
+      then.accept(null);
+    });
   }
 
   @Override

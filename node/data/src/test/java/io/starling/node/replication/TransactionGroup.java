@@ -287,11 +287,10 @@ public final class TransactionGroup implements CommandServices {
         "the clean-up",
         () ->
             copies.stream()
-                .noneMatch(
-                    copy ->
-                        copy.census().hasGarbage()
-                            || copy.census().hasTransactionRecords()
-                            || stagedFiles(copy) > 0));
+                .noneMatch(copy ->
+                    copy.census().hasGarbage()
+                        || copy.census().hasTransactionRecords()
+                        || stagedFiles(copy) > 0));
     assertEquals(0, workers.openFiles);
     copies.forEach(StoredSegment::assertOwnsAllPages);
   }
@@ -330,10 +329,9 @@ public final class TransactionGroup implements CommandServices {
       if (next.request().segment() == closed) {
         next.receiver().receive(Reply.failure(ErrorCode.CLUSTERDOWN, "closed"));
       } else if (reachable()
-          .noneMatch(
-              node ->
-                  node.shard.submit(next.request(), next.receiver(), now)
-                      instanceof Evaluation.Taken)) {
+          .noneMatch(node ->
+              node.shard.submit(next.request(), next.receiver(), now)
+                  instanceof Evaluation.Taken)) {
         unserved.add(next);
       }
       if (sent.isEmpty() || left == 1) {

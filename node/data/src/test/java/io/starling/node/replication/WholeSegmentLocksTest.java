@@ -39,15 +39,14 @@ class WholeSegmentLocksTest {
       CompletableFuture<Void> unused =
           request
               .get()
-              .thenAccept(
-                  reply -> {
-                    answers++;
-                    longestTicks = Math.max(longestTicks, ticks() - began);
-                    if (reply instanceof Reply.Failure) {
-                      failures.add(reply);
-                    }
-                    repeat(request);
-                  });
+              .thenAccept(reply -> {
+                answers++;
+                longestTicks = Math.max(longestTicks, ticks() - began);
+                if (reply instanceof Reply.Failure) {
+                  failures.add(reply);
+                }
+                repeat(request);
+              });
     }
   }
 
@@ -67,10 +66,8 @@ class WholeSegmentLocksTest {
 
   private void startLoad(int clients, int accounts) {
     for (int i = 0; i < clients; i++) {
-      transfers.repeat(
-          () ->
-              cluster.multi(
-                  "DECR " + random.nextInt(accounts) + "; INCR " + random.nextInt(accounts)));
+      transfers.repeat(() ->
+          cluster.multi("DECR " + random.nextInt(accounts) + "; INCR " + random.nextInt(accounts)));
       pass(i % 20 == 0 ? 1 : 0);
     }
     reads.repeat(() -> cluster.plain(0, "GET other"));

@@ -283,12 +283,11 @@ class ConnectionOrderTest {
     String name = call.request.command().name();
     return calls.subList(0, calls.indexOf(call)).stream()
         .filter(earlier -> earlier.reply == null)
-        .anyMatch(
-            earlier ->
-                earlier.request.segment() == call.request.segment()
-                    ? !earlier.isSent() || (!earlier.request.mayWrite() && call.request.mayWrite())
-                    : earlier.request.mayWrite()
-                        && !earlier.request.command().name().equals(name)
-                        && (name.equals("lpush") || name.equals("xadd")));
+        .anyMatch(earlier ->
+            earlier.request.segment() == call.request.segment()
+                ? !earlier.isSent() || (!earlier.request.mayWrite() && call.request.mayWrite())
+                : earlier.request.mayWrite()
+                    && !earlier.request.command().name().equals(name)
+                    && (name.equals("lpush") || name.equals("xadd")));
   }
 }

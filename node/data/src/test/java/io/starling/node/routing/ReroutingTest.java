@@ -124,11 +124,10 @@ class ReroutingTest {
   private void send(SegmentRequest request, SegmentRouter.ReplyReceiver receiver) {
     queues
         .get(request.segment())
-        .add(
-            () -> {
-              Reply reply = serve(request);
-              queues.get(SEGMENTS + request.segment()).add(() -> receiver.receive(reply));
-            });
+        .add(() -> {
+          Reply reply = serve(request);
+          queues.get(SEGMENTS + request.segment()).add(() -> receiver.receive(reply));
+        });
   }
 
   private Reply serve(SegmentRequest request) {

@@ -95,11 +95,10 @@ public final class AccessControl {
 
   /** Creates or edits a user, with all the rules or none. */
   public CompletableFuture<Reply> setUser(String name, List<String> rules) {
-    return catalog.update(
-        snapshot ->
-            List.of(
-                new CatalogChange.Put(
-                    Section.USERS, name, UserRules.encode(edit(users.in(snapshot), name, rules)))));
+    return catalog.update(snapshot ->
+        List.of(
+            new CatalogChange.Put(
+                Section.USERS, name, UserRules.encode(edit(users.in(snapshot), name, rules)))));
   }
 
   private AclUser edit(AclUsers current, String name, List<String> rules) {
@@ -126,17 +125,16 @@ public final class AccessControl {
   public CompletableFuture<Reply> deleteUsers(List<String> names) {
     List<CatalogChange> deletions = new ArrayList<>();
     return catalog
-        .update(
-            snapshot -> {
-              if (names.contains(AclUsers.DEFAULT)) {
-                throw new RefusedException("The 'default' user cannot be removed");
-              }
-              names.stream()
-                  .filter(name -> snapshot.get(Section.USERS, name) != null)
-                  .distinct()
-                  .forEach(name -> deletions.add(new CatalogChange.Delete(Section.USERS, name)));
-              return deletions;
-            })
+        .update(snapshot -> {
+          if (names.contains(AclUsers.DEFAULT)) {
+            throw new RefusedException("The 'default' user cannot be removed");
+          }
+          names.stream()
+              .filter(name -> snapshot.get(Section.USERS, name) != null)
+              .distinct()
+              .forEach(name -> deletions.add(new CatalogChange.Delete(Section.USERS, name)));
+          return deletions;
+        })
         .thenApply(outcome -> outcome.equals(Reply.OK) ? Reply.number(deletions.size()) : outcome);
   }
 

@@ -46,9 +46,8 @@ public final class AclLog {
     Optional<Item> same =
         items.stream()
             .limit(GROUPED_ENTRIES_MAX)
-            .filter(
-                item ->
-                    item.attempt().equals(attempt) && now - item.atMillis() <= GROUPED_MILLIS_MAX)
+            .filter(item ->
+                item.attempt().equals(attempt) && now - item.atMillis() <= GROUPED_MILLIS_MAX)
             .findFirst();
     same.ifPresent(items::remove);
     items.addFirst(

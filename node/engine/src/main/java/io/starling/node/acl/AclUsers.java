@@ -47,15 +47,14 @@ public final class AclUsers {
     this.configured = configured;
     TreeMap<String, byte[]> sources = new TreeMap<>(stored);
     sources.putIfAbsent(DEFAULT, INITIAL_DEFAULT);
-    sources.forEach(
-        (name, source) -> {
-          Known old = previous.get(name);
-          byName.put(
-              name,
-              old != null && Arrays.equals(old.source(), source)
-                  ? old
-                  : new Known(source, decode(name, source, configured)));
-        });
+    sources.forEach((name, source) -> {
+      Known old = previous.get(name);
+      byName.put(
+          name,
+          old != null && Arrays.equals(old.source(), source)
+              ? old
+              : new Known(source, decode(name, source, configured)));
+    });
     this.defaultIsUnrestricted =
         Objects.requireNonNull(byName.get(DEFAULT)).user().selectors().getFirst().isUnrestricted();
   }
@@ -164,10 +163,8 @@ public final class AclUsers {
         user != null
             && command != null
             && user.selectors().stream()
-                .anyMatch(
-                    selector ->
-                        selector.readsAllKeys()
-                            && selector.check(command, arguments, budget) == null);
+                .anyMatch(selector ->
+                    selector.readsAllKeys() && selector.check(command, arguments, budget) == null);
     work.accept(budget.spentUnits());
     return allowed;
   }
@@ -175,9 +172,8 @@ public final class AclUsers {
   /** The lines of ACL LIST. */
   public List<String> lines() {
     return byName.entrySet().stream()
-        .map(
-            each ->
-                "user " + each.getKey() + " " + String.join(" ", each.getValue().user().rules()))
+        .map(each ->
+            "user " + each.getKey() + " " + String.join(" ", each.getValue().user().rules()))
         .toList();
   }
 }

@@ -14,17 +14,17 @@ final class CommandNames {
   private static final List<String> ABSENT =
       List.of(
           """
-      bgrewriteaof debug dump failover lolwut migrate pfdebug pfselftest
-      replicaof restore restore-asking shutdown slaveof
-      client|pause client|reply
-      client|unpause config|rewrite script|debug
-      cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|count-failure-reports
-      cluster|delslots cluster|delslotsrange cluster|failover cluster|flushslots cluster|forget
-      cluster|links cluster|meet cluster|replicas cluster|replicate cluster|reset
-      cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|slaves
-      memory|doctor memory|malloc-stats memory|purge
-      module|load module|loadex module|unload
-      """
+          bgrewriteaof debug dump failover lolwut migrate pfdebug pfselftest
+          replicaof restore restore-asking shutdown slaveof
+          client|pause client|reply
+          client|unpause config|rewrite script|debug
+          cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|count-failure-reports
+          cluster|delslots cluster|delslotsrange cluster|failover cluster|flushslots cluster|forget
+          cluster|links cluster|meet cluster|replicas cluster|replicate cluster|reset
+          cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|slaves
+          memory|doctor memory|malloc-stats memory|purge
+          module|load module|loadex module|unload
+          """
               .strip()
               .split("\\s+", -1));
 

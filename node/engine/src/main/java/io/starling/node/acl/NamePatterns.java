@@ -36,11 +36,8 @@ final class NamePatterns {
       throw RuleText.syntaxError();
     }
     List<Grant> next = new ArrayList<>(grants);
-    next.replaceAll(
-        grant ->
-            grant.text().equals(text)
-                ? new Grant(text, grant.glob(), grant.access() | access)
-                : grant);
+    next.replaceAll(grant ->
+        grant.text().equals(text) ? new Grant(text, grant.glob(), grant.access() | access) : grant);
     if (next.stream().noneMatch(grant -> grant.text().equals(text))) {
       next.add(new Grant(text, Glob.of(text.getBytes(ISO_8859_1)), access));
     }

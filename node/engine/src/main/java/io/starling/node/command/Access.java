@@ -47,11 +47,10 @@ public enum Access {
       String name, int arity, Keys keys, SegmentCommand evaluator, Trait trait) {
     return CommandGroup.INTERNAL.of(
         Stream.of(values())
-            .map(
-                access ->
-                    Row.internal(access.nameOf(name), arity, access.flags(), keys, evaluator)
-                        .reply(ReplyExtent.UNKNOWN, Tip.NO_TIPS)
-                        .traits(trait))
+            .map(access ->
+                Row.internal(access.nameOf(name), arity, access.flags(), keys, evaluator)
+                    .reply(ReplyExtent.UNKNOWN, Tip.NO_TIPS)
+                    .traits(trait))
             .toArray(Row[]::new));
   }
 

@@ -156,19 +156,17 @@ public final class ChangeSet {
   void addTo(KeyTally sum, long space, Below below) {
     if (talliesBySpace == null) {
       Map<Long, KeyTally> tallies = new TreeMap<>();
-      forEach(
-          (key, change) -> {
-            count(tallies, key, below.header(key), -1);
-            count(tallies, key, change.preview().header(), 1);
-          });
+      forEach((key, change) -> {
+        count(tallies, key, below.header(key), -1);
+        count(tallies, key, change.preview().header(), 1);
+      });
       talliesBySpace = tallies;
     }
-    talliesBySpace.forEach(
-        (id, tally) -> {
-          if (id == space || space == Census.ANY_SPACE) {
-            sum.add(tally);
-          }
-        });
+    talliesBySpace.forEach((id, tally) -> {
+      if (id == space || space == Census.ANY_SPACE) {
+        sum.add(tally);
+      }
+    });
   }
 
   private static void count(

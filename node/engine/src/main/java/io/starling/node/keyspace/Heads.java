@@ -151,13 +151,12 @@ final class Heads {
   void forEachChangedKey(ChangedKeys visitor) {
     entries
         .own()
-        .forEach(
-            (stored, change) -> {
-              int database = databaseOf(stored);
-              if (database >= 0) {
-                visitor.changed(database, clientKey(stored), change.isRemoval());
-              }
-            });
+        .forEach((stored, change) -> {
+          int database = databaseOf(stored);
+          if (database >= 0) {
+            visitor.changed(database, clientKey(stored), change.isRemoval());
+          }
+        });
   }
 
   ScanStep scan(int database, long cursor, int count, BiPredicate<Key, ValueType> wanted) {

@@ -62,14 +62,13 @@ record SpaceScan(Overlay entries, long space, BiPredicate<Key, EntryHeader> want
 
   private List<Key> changedBetween(long from, long end) {
     List<Key> keys = new ArrayList<>();
-    entries.forEachChangedKey(
-        key -> {
-          if (position(key) >= from
-              && position(key) < end
-              && (space == Census.ANY_SPACE || StoredKeys.spaceOf(key) == space)) {
-            keys.add(key);
-          }
-        });
+    entries.forEachChangedKey(key -> {
+      if (position(key) >= from
+          && position(key) < end
+          && (space == Census.ANY_SPACE || StoredKeys.spaceOf(key) == space)) {
+        keys.add(key);
+      }
+    });
     entries.budget().charge(2L * keys.size());
     return keys.stream().distinct().sorted(Comparator.comparingLong(SpaceScan::position)).toList();
   }

@@ -79,11 +79,10 @@ final class LuaToReply {
     }
     ReplyBuffer items = new ReplyBuffer();
     if (table.rawget(ReplyFields.MAP) instanceof Table map) {
-      map.forEach(
-          (key, value) -> {
-            items.add(convert(key, depth));
-            items.add(convert(value, depth));
-          });
+      map.forEach((key, value) -> {
+        items.add(convert(key, depth));
+        items.add(convert(value, depth));
+      });
       return new Reply.Pairs(items.toList());
     }
     if (table.rawget(ReplyFields.SET) instanceof Table set) {

@@ -167,24 +167,21 @@ final class Broadcast {
   /** Resending starts only here, so that a run of dropped batches causes it once. */
   void tick(long nowNanos) {
     peers.values().removeIf(peer -> nowNanos - peer.seenNanos > RETENTION_NANOS);
-    peers.forEach(
-        (node, peer) -> {
-          if (peer.wantsResend) {
-            peer.wantsResend = false;
-            peer.sent = peer.acknowledged;
-          }
-          if (!peer.silent
-              && log.ageNanos(Math.max(peer.acknowledged, log.answered()), nowNanos)
-                  >= DEADLINE_NANOS) {
-            peer.silent = true;
-            timeouts++;
-          }
-          if (peer.silent
-              || peer.acknowledged < log.end()
-              || nowNanos - peer.heartbeatDueNanos >= 0) {
-            peer.heartbeatDueNanos = nowNanos + HEARTBEAT_NANOS;
-            heartbeat(node);
-          }
-        });
+    peers.forEach((node, peer) -> {
+      if (peer.wantsResend) {
+        peer.wantsResend = false;
+        peer.sent = peer.acknowledged;
+      }
+      if (!peer.silent
+          && log.ageNanos(Math.max(peer.acknowledged, log.answered()), nowNanos)
+              >= DEADLINE_NANOS) {
+        peer.silent = true;
+        timeouts++;
+      }
+      if (peer.silent || peer.acknowledged < log.end() || nowNanos - peer.heartbeatDueNanos >= 0) {
+        peer.heartbeatDueNanos = nowNanos + HEARTBEAT_NANOS;
+        heartbeat(node);
+      }
+    });
   }
 }

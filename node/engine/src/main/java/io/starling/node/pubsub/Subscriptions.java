@@ -145,12 +145,11 @@ public final class Subscriptions {
     glob.allowSteps(TOTAL_STEPS_MAX);
     try {
       byName(filter.kind())
-          .forEach(
-              (name, subscribed) -> {
-                if (glob.matches(name.bytes())) {
-                  counts.add(name, subscribed.size());
-                }
-              });
+          .forEach((name, subscribed) -> {
+            if (glob.matches(name.bytes())) {
+              counts.add(name, subscribed.size());
+            }
+          });
     } catch (RefusedException tooManySteps) {
       counts.markOverLimit();
     }

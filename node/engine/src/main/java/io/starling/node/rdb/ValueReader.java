@@ -136,14 +136,13 @@ public final class ValueReader {
 
   private void packed(ValueType type, Elements elements) {
     visitor.accept(new Start(type, ValuePart.UNCOUNTED));
-    elements.forEach(
-        first ->
-            visitor.accept(
-                switch (type) {
-                  case HASH -> new HashField(first, elements.next());
-                  case ZSET -> scored(first, parseScore(elements.next()));
-                  default -> new Element(first);
-                }));
+    elements.forEach(first ->
+        visitor.accept(
+            switch (type) {
+              case HASH -> new HashField(first, elements.next());
+              case ZSET -> scored(first, parseScore(elements.next()));
+              default -> new Element(first);
+            }));
   }
 
   private void quicklist(int code) {

@@ -19,13 +19,12 @@ public final class FunctionDump {
   private FunctionDump() {}
 
   public static byte[] write(List<byte[]> sources) {
-    return DumpPayload.write(
-        out -> {
-          for (byte[] source : sources) {
-            out.unsignedByte(LIBRARY);
-            out.string(source);
-          }
-        });
+    return DumpPayload.write(out -> {
+      for (byte[] source : sources) {
+        out.unsignedByte(LIBRARY);
+        out.string(source);
+      }
+    });
   }
 
   /** Returns the sources, or refuses the payload. */

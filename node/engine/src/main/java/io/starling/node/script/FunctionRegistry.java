@@ -82,34 +82,32 @@ public final class FunctionRegistry {
    */
   public CompletableFuture<Reply> add(
       List<FunctionLibrary> added, Policy policy, UnaryOperator<String> exists) {
-    return catalog.update(
-        snapshot -> {
-          List<CatalogChange> changes = new ArrayList<>();
-          Map<String, FunctionLibrary> after = new TreeMap<>();
-          if (policy == Policy.FLUSH) {
-            changes.add(new CatalogChange.Clear(Section.FUNCTIONS));
-          } else {
-            indexOf(snapshot).libraries().forEach(library -> after.put(library.name(), library));
-          }
-          for (FunctionLibrary library : added) {
-            if (after.put(library.name(), library) != null && policy != Policy.REPLACE) {
-              throw new RefusedException(exists.apply(library.name()));
-            }
-            changes.add(new CatalogChange.Put(Section.FUNCTIONS, library.name(), library.encode()));
-          }
-          checkFunctions(after.values(), added);
-          return changes;
-        });
+    return catalog.update(snapshot -> {
+      List<CatalogChange> changes = new ArrayList<>();
+      Map<String, FunctionLibrary> after = new TreeMap<>();
+      if (policy == Policy.FLUSH) {
+        changes.add(new CatalogChange.Clear(Section.FUNCTIONS));
+      } else {
+        indexOf(snapshot).libraries().forEach(library -> after.put(library.name(), library));
+      }
+      for (FunctionLibrary library : added) {
+        if (after.put(library.name(), library) != null && policy != Policy.REPLACE) {
+          throw new RefusedException(exists.apply(library.name()));
+        }
+        changes.add(new CatalogChange.Put(Section.FUNCTIONS, library.name(), library.encode()));
+      }
+      checkFunctions(after.values(), added);
+      return changes;
+    });
   }
 
   public CompletableFuture<Reply> delete(String library) {
-    return catalog.update(
-        snapshot -> {
-          if (snapshot.get(Section.FUNCTIONS, library) == null) {
-            throw new RefusedException("Library not found");
-          }
-          return List.of(new CatalogChange.Delete(Section.FUNCTIONS, library));
-        });
+    return catalog.update(snapshot -> {
+      if (snapshot.get(Section.FUNCTIONS, library) == null) {
+        throw new RefusedException("Library not found");
+      }
+      return List.of(new CatalogChange.Delete(Section.FUNCTIONS, library));
+    });
   }
 
   public CompletableFuture<Reply> flush() {

@@ -100,12 +100,11 @@ public final class ScriptRegistry {
   }
 
   public CompletableFuture<Reply> flush() {
-    return catalog.update(
-        snapshot ->
-            List.of(
-                new CatalogChange.Clear(Section.SCRIPTS),
-                new CatalogChange.Put(
-                    Section.SCRIPTS, GENERATION, Integers.format(random.nextLong()))));
+    return catalog.update(snapshot ->
+        List.of(
+            new CatalogChange.Clear(Section.SCRIPTS),
+            new CatalogChange.Put(
+                Section.SCRIPTS, GENERATION, Integers.format(random.nextLong()))));
   }
 
   public synchronized long count() {

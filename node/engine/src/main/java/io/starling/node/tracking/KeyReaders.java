@@ -96,14 +96,12 @@ final class KeyReaders {
     if (keys.isEmpty()) {
       segments.remove(segment);
     }
-    byReader.forEach(
-        (reader, read) -> {
-          for (int from = 0; from < read.size(); from += KEYS_PER_MESSAGE) {
-            reader.invalidate(
-                read.subList(from, Math.min(read.size(), from + KEYS_PER_MESSAGE)),
-                TrackedClient.GAP);
-          }
-        });
+    byReader.forEach((reader, read) -> {
+      for (int from = 0; from < read.size(); from += KEYS_PER_MESSAGE) {
+        reader.invalidate(
+            read.subList(from, Math.min(read.size(), from + KEYS_PER_MESSAGE)), TrackedClient.GAP);
+      }
+    });
   }
 
   /** Invalidates the oldest key of one segment after the other. */

@@ -95,23 +95,21 @@ final class PrefixReaders {
 
   /** Sends one invalidation for each prefix. */
   void changed(List<Key> keys, long tracker) {
-    byLength.forEach(
-        (length, prefixes) -> {
-          Map<Key, List<Key>> matches = new LinkedHashMap<>();
-          for (Key key : keys) {
-            Key prefix = key.length() < length ? null : Key.of(Arrays.copyOf(key.bytes(), length));
-            if (prefix != null && prefixes.containsKey(prefix)) {
-              matches.computeIfAbsent(prefix, unused -> new ArrayList<>()).add(key);
-            }
+    byLength.forEach((length, prefixes) -> {
+      Map<Key, List<Key>> matches = new LinkedHashMap<>();
+      for (Key key : keys) {
+        Key prefix = key.length() < length ? null : Key.of(Arrays.copyOf(key.bytes(), length));
+        if (prefix != null && prefixes.containsKey(prefix)) {
+          matches.computeIfAbsent(prefix, unused -> new ArrayList<>()).add(key);
+        }
+      }
+      matches.forEach((prefix, matched) -> {
+        for (TrackedClient reader : Objects.requireNonNull(prefixes.get(prefix))) {
+          if (!reader.skipsWritesOf(tracker)) {
+            reader.invalidate(matched, tracker);
           }
-          matches.forEach(
-              (prefix, matched) -> {
-                for (TrackedClient reader : Objects.requireNonNull(prefixes.get(prefix))) {
-                  if (!reader.skipsWritesOf(tracker)) {
-                    reader.invalidate(matched, tracker);
-                  }
-                }
-              });
-        });
+        }
+      });
+    });
   }
 }

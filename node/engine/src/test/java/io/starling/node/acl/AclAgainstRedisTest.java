@@ -27,10 +27,10 @@ class AclAgainstRedisTest {
   private static final List<String> RULES =
       List.of(
           """
-      ~a* ~?1 %R~a* %W~b* %R~b? %w~a[12] %RW~c %R~* allkeys resetkeys &a* &b1 &c allchannels
-      resetchannels +@all +@all allcommands nocommands +select|a1 +get|A2 -get|a1 +config|x
-      +config|get|x -debug +debug|x +@none %X~a on off nopass #12 reset clearselectors
-      """
+          ~a* ~?1 %R~a* %W~b* %R~b? %w~a[12] %RW~c %R~* allkeys resetkeys &a* &b1 &c allchannels
+          resetchannels +@all +@all allcommands nocommands +select|a1 +get|A2 -get|a1 +config|x
+          +config|get|x -debug +debug|x +@none %X~a on off nopass #12 reset clearselectors
+          """
               .strip()
               .split("\\s+", -1));
 

@@ -12,20 +12,20 @@ final class WholeCollections {
   static final List<String> COMMANDS =
       List.of(
           """
-      hgetall h,hkeys h,hvals h,hmget h MEMBERS,hrandfield h HALF withvalues,hset h SCORED,hdel h MEMBERS,\
-      smembers s,sunion s t s,sinter s t,sdiff s t,sdiff t s,sintercard 2 s t,sunionstore d s t,sinterstore d s t,\
-      sdiffstore d s t,smismember s MEMBERS,srandmember s HALF,srandmember s -HALF,sort s alpha desc,sadd s MEMBERS,srem t MEMBERS,\
-      lrange l 0 -1,lpos l 0 count 0,lpos l 0 rank -2 count HALF,sort l,sort l desc limit 7 HALF,sort l alpha store d,\
-      sort l by nosort desc limit 3 HALF,lrem l -TENTH 0,lrem l 0 0,lpush l MEMBERS,rpop l TENTH,lpop l TENTH,ltrim l TENTH -TENTH,ltrim l 5 20,\
-      zrange y 0 -1 withscores,zrevrangebyscore y +inf 5,zrandmember y HALF,zunion 3 y z s withscores,zinter 2 y z aggregate max withscores,\
-      zdiff 2 y s withscores,zintercard 2 y z,zunionstore d 2 y z weights 2 -1,zinterstore d 2 t y,zdiffstore d 2 z y,zrangestore d z 3 -3,\
-      zrangestore d long 0 -1,zunionstore d 2 long y,zadd y gt ch SCORED,zadd z xx ch SCORED,zadd long ch SCORED,zadd new SCORED,zrem z MEMBERS,zrem long MEMBERS,\
-      zpopmax y TENTH,zremrangebyrank y 10 HALF,zremrangebyscore long 0 30,\
-      geosearch g fromlonlat 5 5 byradius 900 km desc withdist,geosearchstore d g fromlonlat 5 5 bybox 900 900 km,\
-      xrange x - +,xrevrange x + - count HALF,xread streams x 0,xreadgroup group r a streams x >,xgroup setid x r TENTH,\
-      xreadgroup group r b count HALF streams x >,xreadgroup group r a streams x 0,xautoclaim x r c 0 0 count TENTH justid,\
-      xgroup delconsumer x r b,xtrim x maxlen HALF,xadd x maxlen 10 9999999 f v,xgroup destroy x r\
-      """
+          hgetall h,hkeys h,hvals h,hmget h MEMBERS,hrandfield h HALF withvalues,hset h SCORED,hdel h MEMBERS,\
+          smembers s,sunion s t s,sinter s t,sdiff s t,sdiff t s,sintercard 2 s t,sunionstore d s t,sinterstore d s t,\
+          sdiffstore d s t,smismember s MEMBERS,srandmember s HALF,srandmember s -HALF,sort s alpha desc,sadd s MEMBERS,srem t MEMBERS,\
+          lrange l 0 -1,lpos l 0 count 0,lpos l 0 rank -2 count HALF,sort l,sort l desc limit 7 HALF,sort l alpha store d,\
+          sort l by nosort desc limit 3 HALF,lrem l -TENTH 0,lrem l 0 0,lpush l MEMBERS,rpop l TENTH,lpop l TENTH,ltrim l TENTH -TENTH,ltrim l 5 20,\
+          zrange y 0 -1 withscores,zrevrangebyscore y +inf 5,zrandmember y HALF,zunion 3 y z s withscores,zinter 2 y z aggregate max withscores,\
+          zdiff 2 y s withscores,zintercard 2 y z,zunionstore d 2 y z weights 2 -1,zinterstore d 2 t y,zdiffstore d 2 z y,zrangestore d z 3 -3,\
+          zrangestore d long 0 -1,zunionstore d 2 long y,zadd y gt ch SCORED,zadd z xx ch SCORED,zadd long ch SCORED,zadd new SCORED,zrem z MEMBERS,zrem long MEMBERS,\
+          zpopmax y TENTH,zremrangebyrank y 10 HALF,zremrangebyscore long 0 30,\
+          geosearch g fromlonlat 5 5 byradius 900 km desc withdist,geosearchstore d g fromlonlat 5 5 bybox 900 900 km,\
+          xrange x - +,xrevrange x + - count HALF,xread streams x 0,xreadgroup group r a streams x >,xgroup setid x r TENTH,\
+          xreadgroup group r b count HALF streams x >,xreadgroup group r a streams x 0,xautoclaim x r c 0 0 count TENTH justid,\
+          xgroup delconsumer x r b,xtrim x maxlen HALF,xadd x maxlen 10 9999999 f v,xgroup destroy x r\
+          """
               .split(",", -1));
 
   private final int size;

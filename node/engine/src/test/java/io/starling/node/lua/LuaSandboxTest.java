@@ -87,19 +87,19 @@ class LuaSandboxTest {
         ":12",
         host.show(
             """
-        local seen, count = {[KEYS] = true, [ARGV] = true}, 0
-        local function visit(t)
-          if type(t) ~= 'table' or seen[t] then return end
-          seen[t], count = true, count + 1
-          assert(not (pcall(rawset, t, 'x', 1) or pcall(table.insert, t, 1)
-              or pcall(setmetatable, t, {}) or pcall(function() t[next(t)] = nil end)))
-          visit(getmetatable(t))
-          for _, v in pairs(t) do visit(v) end
-        end
-        visit(_G)
-        visit(getmetatable(''))
-        return count
-        """));
+            local seen, count = {[KEYS] = true, [ARGV] = true}, 0
+            local function visit(t)
+              if type(t) ~= 'table' or seen[t] then return end
+              seen[t], count = true, count + 1
+              assert(not (pcall(rawset, t, 'x', 1) or pcall(table.insert, t, 1)
+                  or pcall(setmetatable, t, {}) or pcall(function() t[next(t)] = nil end)))
+              visit(getmetatable(t))
+              for _, v in pairs(t) do visit(v) end
+            end
+            visit(_G)
+            visit(getmetatable(''))
+            return count
+            """));
   }
 
   @Test

@@ -192,10 +192,9 @@ class TrackingSimulationTest {
         client
             .cache
             .values()
-            .forEach(
-                value ->
-                    staleMillisMax =
-                        Math.max(staleMillisMax, nowMillis - value.replacedMillis - allowedMillis));
+            .forEach(value ->
+                staleMillisMax =
+                    Math.max(staleMillisMax, nowMillis - value.replacedMillis - allowedMillis));
       }
     }
 
@@ -311,12 +310,11 @@ class TrackingSimulationTest {
       void repeat() {
         if (nowMillis % LateRepeats.PERIOD.toMillis() == 0) {
           repeats.takeDue().stream()
-              .filter(
-                  it ->
-                      bug
-                          != (it.cause() == Invalidation.Cause.GAP
-                              ? Bug.NO_REPEAT_AFTER_GAP
-                              : Bug.NO_REPEAT_AFTER_READ))
+              .filter(it ->
+                  bug
+                      != (it.cause() == Invalidation.Cause.GAP
+                          ? Bug.NO_REPEAT_AFTER_GAP
+                          : Bug.NO_REPEAT_AFTER_READ))
               .forEach(this::drop);
         }
       }

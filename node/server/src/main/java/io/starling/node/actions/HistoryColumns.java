@@ -79,15 +79,14 @@ final class HistoryColumns<Q extends Quantity> {
   /** The series from one cell to another, both included. */
   List<Series> series(LoadHistory<Q> history, Resolution resolution, long first, long last) {
     List<Series> all = new ArrayList<>();
-    means.forEach(
-        (name, mean) -> {
-          List<@Nullable Double> values = new ArrayList<>();
-          for (long cell = first; cell <= last; cell++) {
-            double value = mean.of(history, resolution, cell);
-            values.add(Double.isFinite(value) ? value : null);
-          }
-          all.add(new Series(name, values));
-        });
+    means.forEach((name, mean) -> {
+      List<@Nullable Double> values = new ArrayList<>();
+      for (long cell = first; cell <= last; cell++) {
+        double value = mean.of(history, resolution, cell);
+        values.add(Double.isFinite(value) ? value : null);
+      }
+      all.add(new Series(name, values));
+    });
     return all;
   }
 }

@@ -38,20 +38,18 @@ public record LayoutReports(PartitionService partition) {
         layout.segmentCount(),
         layout.state().getGroupsList().stream().map(LayoutReports::describe).toList(),
         LayoutTask.all(layout).stream()
-            .map(
-                task ->
-                    new LayoutReport.Task(
-                        task.title(),
-                        task.segments(),
-                        task.progress(),
-                        task.reason(),
-                        obstacles.getOrDefault(task.title(), "")))
+            .map(task ->
+                new LayoutReport.Task(
+                    task.title(),
+                    task.segments(),
+                    task.progress(),
+                    task.reason(),
+                    obstacles.getOrDefault(task.title(), "")))
             .toList(),
         parts.stream().flatMap(part -> part.overLimit().stream()).toList(),
         layout.state().getEventsList().reversed().stream()
-            .map(
-                event ->
-                    new LayoutReport.Event(event.getAtMillis(), event.getWhat(), event.getReason()))
+            .map(event ->
+                new LayoutReport.Event(event.getAtMillis(), event.getWhat(), event.getReason()))
             .toList(),
         layout.toText());
   }
@@ -76,14 +74,13 @@ public record LayoutReports(PartitionService partition) {
     return Stream.of(
             report.groups().stream()
                 .filter(group -> segments.test(group.home()) && group.state().equals("formed"))
-                .map(
-                    group ->
-                        "group '"
-                            + group.prefix()
-                            + "' in segment "
-                            + group.home()
-                            + ". "
-                            + group.reason()),
+                .map(group ->
+                    "group '"
+                        + group.prefix()
+                        + "' in segment "
+                        + group.home()
+                        + ". "
+                        + group.reason()),
             report.tasks().stream()
                 .filter(task -> segments.test(task.segments().getFirst()))
                 .map(LayoutReport.Task::text),

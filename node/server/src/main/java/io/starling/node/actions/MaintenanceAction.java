@@ -60,13 +60,12 @@ public record MaintenanceAction(Controller controller, int replicas) {
     }
     List<MaintenanceWindow> existing = controller.input().announcements().maintenance(from, until);
     return WindowConflicts.find(windows, existing, nodes().size(), replicas)
-        .map(
-            other ->
-                ("the window overlaps that of node %s (%s to %s), and segments would lose their"
-                        + " majority: choose another time, or add a node")
-                    .formatted(
-                        other.node(),
-                        Instant.ofEpochMilli(other.fromMillis()),
-                        Instant.ofEpochMilli(other.toMillis())));
+        .map(other ->
+            ("the window overlaps that of node %s (%s to %s), and segments would lose their"
+                    + " majority: choose another time, or add a node")
+                .formatted(
+                    other.node(),
+                    Instant.ofEpochMilli(other.fromMillis()),
+                    Instant.ofEpochMilli(other.toMillis())));
   }
 }

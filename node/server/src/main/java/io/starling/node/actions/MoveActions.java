@@ -157,21 +157,20 @@ public final class MoveActions {
     Balancer balancer = controller.balancer();
     return controller
         .preview(ControlLoop.now(clock))
-        .<Outcome>map(
-            preview ->
-                new Done(
-                    known
-                        + "\n"
-                        + layoutOf(known.segment())
-                        + rules(preview.record())
-                        + ExplainText.of(
-                            preview.view(),
-                            balancer.policy().balanceOn(),
-                            known.segment(),
-                            preview.explain(known.segment()))
-                        + RiskText.of(
-                            preview.risks(), balancer.policy(), balancer.outlook().isBackedOff())
-                        + new CapacityExplanation(controller, preview).explain(known.segment())))
+        .<Outcome>map(preview ->
+            new Done(
+                known
+                    + "\n"
+                    + layoutOf(known.segment())
+                    + rules(preview.record())
+                    + ExplainText.of(
+                        preview.view(),
+                        balancer.policy().balanceOn(),
+                        known.segment(),
+                        preview.explain(known.segment()))
+                    + RiskText.of(
+                        preview.risks(), balancer.policy(), balancer.outlook().isBackedOff())
+                    + new CapacityExplanation(controller, preview).explain(known.segment())))
         .orElseGet(() -> new Refused(TOO_EARLY));
   }
 
@@ -193,13 +192,12 @@ public final class MoveActions {
   private Outcome plan() {
     return controller
         .preview(ControlLoop.now(clock))
-        .<Outcome>map(
-            preview ->
-                new Done(
-                    new CapacityExplanation(controller, preview)
-                        .addTo(PlanText.of(preview, controller.balancer()))
-                        .withLayout(layout.lines(this::leads))
-                        .toJson()))
+        .<Outcome>map(preview ->
+            new Done(
+                new CapacityExplanation(controller, preview)
+                    .addTo(PlanText.of(preview, controller.balancer()))
+                    .withLayout(layout.lines(this::leads))
+                    .toJson()))
         .orElseGet(() -> new Refused(TOO_EARLY));
   }
 

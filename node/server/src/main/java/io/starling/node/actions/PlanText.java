@@ -45,13 +45,12 @@ final class PlanText {
         burdens(self.load(), self.capacity(), balanceOn),
         decision.explanations().stream()
             .filter(taken -> sheds)
-            .map(
-                taken ->
-                    move(
-                        taken,
-                        view,
-                        balanceOn,
-                        Objects.requireNonNull(timings.get(taken.move().segment()))))
+            .map(taken ->
+                move(
+                    taken,
+                    view,
+                    balanceOn,
+                    Objects.requireNonNull(timings.get(taken.move().segment()))))
             .toList());
   }
 

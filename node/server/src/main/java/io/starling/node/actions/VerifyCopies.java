@@ -150,14 +150,13 @@ public final class VerifyCopies implements AdminAction {
 
     synchronized List<CopyReport> copies() {
       List<CopyReport> copies = new ArrayList<>();
-      findings.forEach(
-          (node, finding) -> {
-            switch (finding) {
-              case Finding.Equal equal -> copies.add(copy(node, true, 0));
-              case Finding.Different different -> copies.add(copy(node, false, different.leaves()));
-              case Finding.NotCompared unknown -> {}
-            }
-          });
+      findings.forEach((node, finding) -> {
+        switch (finding) {
+          case Finding.Equal equal -> copies.add(copy(node, true, 0));
+          case Finding.Different different -> copies.add(copy(node, false, different.leaves()));
+          case Finding.NotCompared unknown -> {}
+        }
+      });
       return copies;
     }
 
@@ -167,13 +166,12 @@ public final class VerifyCopies implements AdminAction {
 
     synchronized String obstacle() {
       StringBuilder text = new StringBuilder("segment " + segment + ":");
-      findings.forEach(
-          (node, finding) -> {
-            if (finding instanceof Finding.NotCompared unknown) {
-              text.append(" the copy of ").append(node.toHex(), 0, 8).append(": ");
-              text.append(unknown.why()).append(';');
-            }
-          });
+      findings.forEach((node, finding) -> {
+        if (finding instanceof Finding.NotCompared unknown) {
+          text.append(" the copy of ").append(node.toHex(), 0, 8).append(": ");
+          text.append(unknown.why()).append(';');
+        }
+      });
       return text.append(underWay ? " timed out" : "").toString();
     }
   }

@@ -39,12 +39,11 @@ final class AdminLimits {
   static HttpServer apply(HttpServer server) {
     AtomicInteger connections = new AtomicInteger();
     return server
-        .httpRequestDecoder(
-            decoder ->
-                decoder
-                    .maxInitialLineLength(LINE_BYTES_MAX)
-                    .maxHeaderSize(HEADER_BYTES_MAX)
-                    .h2cMaxContentLength(0))
+        .httpRequestDecoder(decoder ->
+            decoder
+                .maxInitialLineLength(LINE_BYTES_MAX)
+                .maxHeaderSize(HEADER_BYTES_MAX)
+                .h2cMaxContentLength(0))
         .idleTimeout(IDLE_TIME_MAX)
         .readTimeout(REQUEST_TIME_MAX)
         .requestTimeout(REQUEST_TIME_MAX)

@@ -89,11 +89,10 @@ public final class AgentPort implements AutoCloseable {
       Future<?> timeout = context.executor().schedule(() -> channel.close(), 1, TimeUnit.SECONDS);
       channel
           .closeFuture()
-          .addListener(
-              closed -> {
-                timeout.cancel(false);
-                connections.decrementAndGet();
-              });
+          .addListener(closed -> {
+            timeout.cancel(false);
+            connections.decrementAndGet();
+          });
       ChannelFuture sent =
           channel.writeAndFlush(
               Unpooled.copiedBuffer(reply(weight.get()), StandardCharsets.US_ASCII));

@@ -25,13 +25,12 @@ public record GrowthForecast(
     /** One for each horizon that is forecast. */
     public static List<Peak> of(SizeForecast size) {
       return size.horizons().stream()
-          .map(
-              at ->
-                  new Peak(
-                      at,
-                      (long) size.peak(at, 0),
-                      (long) size.peak(at, -Space.INTERVAL),
-                      (long) size.peak(at, Space.INTERVAL)))
+          .map(at ->
+              new Peak(
+                  at,
+                  (long) size.peak(at, 0),
+                  (long) size.peak(at, -Space.INTERVAL),
+                  (long) size.peak(at, Space.INTERVAL)))
           .toList();
     }
   }

@@ -102,10 +102,9 @@ public final class ClientPorts implements AutoCloseable {
     this.memory = node.memory();
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
     this.statistics = new ClientStatistics(node.facts()::keyEvents, node.metrics(), commands);
-    loops.forEach(
-        loop ->
-            shared.put(
-                loop, new ClientLoop(new NettyLoop(loop), node.metrics().of(loop), node.loop())));
+    loops.forEach(loop ->
+        shared.put(
+            loop, new ClientLoop(new NettyLoop(loop), node.metrics().of(loop), node.loop())));
     shared.forEach((loop, own) -> loop.execute(() -> node.loop().watchQueue(own.turns::hasQueue)));
     this.info = new InfoReport(node.facts(), statistics);
     ScanCoverage scans =

@@ -47,9 +47,8 @@ final class ClusterCommands {
             "cluster|nodes", answering((connection, arguments) -> topologyFor(connection).nodes())),
         Map.entry(
             "cluster|slots",
-            answering(
-                (connection, arguments) ->
-                    topologyFor(connection).slots(listsReplicas(connection.session())))),
+            answering((connection, arguments) ->
+                topologyFor(connection).slots(listsReplicas(connection.session())))),
         Map.entry(
             "cluster|shards",
             answering((connection, arguments) -> topologyFor(connection).shards(settings.tls()))),

@@ -34,9 +34,8 @@ record DurabilityCommands(SharedSync sync, ClusterView cluster, Saves saves) {
         "waitaof",
         inOrder(this::waitForDisks),
         "save",
-        inOrder(
-            (connection, arguments, reply) ->
-                save(outcome -> connection.loop().execute(() -> reply.receive(outcome)))),
+        inOrder((connection, arguments, reply) ->
+            save(outcome -> connection.loop().execute(() -> reply.receive(outcome)))),
         "bgsave",
         inOrder(answering((connection, arguments) -> saveInBackground(arguments))),
         "lastsave",
@@ -110,10 +109,9 @@ record DurabilityCommands(SharedSync sync, ClusterView cluster, Saves saves) {
 
   private void save(ReplyReceiver reply) {
     saves.begin();
-    sync.request(
-        outcome -> {
-          saves.end(outcome.equals(Reply.OK));
-          reply.receive(outcome);
-        });
+    sync.request(outcome -> {
+      saves.end(outcome.equals(Reply.OK));
+      reply.receive(outcome);
+    });
   }
 }

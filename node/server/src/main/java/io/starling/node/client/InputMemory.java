@@ -102,11 +102,10 @@ final class InputMemory implements RequestDecoder.Memory {
     allocated = null;
     if (ready == null && !allocating) {
       allocating = true;
-      allocator.execute(
-          () -> {
-            byte[] array = new byte[length];
-            loop.execute(() -> provide(array));
-          });
+      allocator.execute(() -> {
+        byte[] array = new byte[length];
+        loop.execute(() -> provide(array));
+      });
     }
     return ready;
   }

@@ -79,9 +79,8 @@ final class ServerCommands {
 
   Map<String, ConnectionCommand> all() {
     Map<String, ConnectionCommand> all = new HashMap<>();
-    CATALOGUE.forEach(
-        (name, query) ->
-            all.put(name, answering((connection, arguments) -> query.apply(arguments))));
+    CATALOGUE.forEach((name, query) ->
+        all.put(name, answering((connection, arguments) -> query.apply(arguments))));
     all.putAll(
         Map.ofEntries(
             Map.entry("config|get", answering((connection, arguments) -> config.get(arguments))),
@@ -99,9 +98,8 @@ final class ServerCommands {
   }
 
   void offerToScripts(NodeQueries queries, Supplier<AtPort> port) {
-    CATALOGUE.forEach(
-        (name, query) ->
-            queries.register(name, (arguments, reply) -> reply.accept(query.apply(arguments))));
+    CATALOGUE.forEach((name, query) ->
+        queries.register(name, (arguments, reply) -> reply.accept(query.apply(arguments))));
     queries.register(
         "info",
         (arguments, reply) -> {
@@ -133,10 +131,9 @@ final class ServerCommands {
             mode.redisName(), number, maxclients, connection.settings().latency(), replication());
     Predicate<String> selected = InfoReport.selection(arguments);
     if (mode != PortMode.SENTINEL && selected.test("keyspace")) {
-      census.count(
-          keys ->
-              connection.schedule(
-                  () -> reply.receive(info.answer(port, selected, keys)), Duration.ZERO));
+      census.count(keys ->
+          connection.schedule(
+              () -> reply.receive(info.answer(port, selected, keys)), Duration.ZERO));
     } else {
       reply.receive(info.answer(port, selected, null));
     }
@@ -149,29 +146,27 @@ final class ServerCommands {
 
   private Reply role() {
     return master()
-        .<Reply>map(
-            node ->
-                Reply.array(
-                    Reply.Bulk.of("slave"),
-                    Reply.Bulk.of(node.host()),
-                    Reply.number(node.ports().plain()),
-                    Reply.Bulk.of("connected"),
-                    Reply.number(0)))
+        .<Reply>map(node ->
+            Reply.array(
+                Reply.Bulk.of("slave"),
+                Reply.Bulk.of(node.host()),
+                Reply.number(node.ports().plain()),
+                Reply.Bulk.of("connected"),
+                Reply.number(0)))
         .orElse(ROLE);
   }
 
   private List<String> replication() {
     return master()
-        .map(
-            node ->
-                List.of(
-                    "role:slave",
-                    "master_host:" + node.host(),
-                    "master_port:" + node.ports().plain(),
-                    "master_link_status:up",
-                    "master_sync_in_progress:0",
-                    "slave_read_only:0",
-                    "connected_slaves:0"))
+        .map(node ->
+            List.of(
+                "role:slave",
+                "master_host:" + node.host(),
+                "master_port:" + node.ports().plain(),
+                "master_link_status:up",
+                "master_sync_in_progress:0",
+                "slave_read_only:0",
+                "connected_slaves:0"))
         .orElse(InfoReport.MASTER);
   }
 

@@ -28,20 +28,17 @@ final class SharedSync {
 
   /** Any thread. The caller gets OK or an error, in this object's event loop. */
   void request(Consumer<Reply> caller) {
-    loop.execute(
-        () -> {
-          if (level.current() < FeatureLevel.ELASTIC) {
-            caller.accept(
-                Reply.failure(
-                    ErrorCode.ERR, NodeLevel.refusal("this command", FeatureLevel.ELASTIC)));
-          } else if (waiting.size() == WAITING_MAX) {
-            caller.accept(
-                Reply.failure(ErrorCode.BUSY, "too many calls are waiting for the disks"));
-          } else {
-            waiting.add(caller);
-            startIfDue();
-          }
-        });
+    loop.execute(() -> {
+      if (level.current() < FeatureLevel.ELASTIC) {
+        caller.accept(
+            Reply.failure(ErrorCode.ERR, NodeLevel.refusal("this command", FeatureLevel.ELASTIC)));
+      } else if (waiting.size() == WAITING_MAX) {
+        caller.accept(Reply.failure(ErrorCode.BUSY, "too many calls are waiting for the disks"));
+      } else {
+        waiting.add(caller);
+        startIfDue();
+      }
+    });
   }
 
   private void startIfDue() {
@@ -51,11 +48,10 @@ final class SharedSync {
     List<Consumer<Reply>> callers = waiting;
     waiting = new ArrayList<>();
     running = true;
-    keyspace.sync(
-        outcome -> {
-          running = false;
-          callers.forEach(caller -> caller.accept(outcome));
-          startIfDue();
-        });
+    keyspace.sync(outcome -> {
+      running = false;
+      callers.forEach(caller -> caller.accept(outcome));
+      startIfDue();
+    });
   }
 }

@@ -20,11 +20,10 @@ final class Arrivals implements MembershipListener {
   @Override
   public void onEvent(MembershipEvent event) {
     if (event instanceof MemberJoined && !due.getAndSet(true)) {
-      executor.execute(
-          () -> {
-            due.set(false);
-            greet.run();
-          });
+      executor.execute(() -> {
+        due.set(false);
+        greet.run();
+      });
     }
   }
 

@@ -261,14 +261,13 @@ public final class ControlLoop {
   public void adopted(Configuration configuration) {
     node.configurations().learned(configuration);
     gossip.adopted(configuration);
-    thread.execute(
-        () -> {
-          controller.adopted(configuration, now());
-          if (!startScheduled) {
-            startScheduled = true;
-            thread.execute(this::startQueued);
-          }
-        });
+    thread.execute(() -> {
+      controller.adopted(configuration, now());
+      if (!startScheduled) {
+        startScheduled = true;
+        thread.execute(this::startQueued);
+      }
+    });
   }
 
   private void startQueued() {
@@ -278,12 +277,11 @@ public final class ControlLoop {
 
   /** Ticks at once, for a measure that cannot wait. Called on an event loop. */
   public void loadChanged() {
-    thread.execute(
-        () -> {
-          if (controller.isDue(now())) {
-            guarded(this::tick);
-          }
-        });
+    thread.execute(() -> {
+      if (controller.isDue(now())) {
+        guarded(this::tick);
+      }
+    });
   }
 
   /** Handles an event of a replica. Called on its event loop. */

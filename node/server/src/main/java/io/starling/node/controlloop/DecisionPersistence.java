@@ -30,15 +30,14 @@ final class DecisionPersistence {
   /** Takes up what an earlier process has decided. */
   void begin() {
     disk.fileThread()
-        .execute(
-            () -> {
-              try {
-                log.resume(file.load());
-              } catch (IOException unreadable) {
-                disk.errors().note();
-                LOG.warn("Cannot read the decision log: {}", unreadable.toString());
-              }
-            });
+        .execute(() -> {
+          try {
+            log.resume(file.load());
+          } catch (IOException unreadable) {
+            disk.errors().note();
+            LOG.warn("Cannot read the decision log: {}", unreadable.toString());
+          }
+        });
   }
 
   /** Keeps what is new; the file has at most twice as many lines as are remembered. */
@@ -55,18 +54,17 @@ final class DecisionPersistence {
       lines = DecisionLog.LENGTH_MAX;
     }
     disk.fileThread()
-        .execute(
-            () -> {
-              try {
-                if (tooLong) {
-                  file.replace(log.entries());
-                } else {
-                  file.append(news);
-                }
-              } catch (IOException failure) {
-                disk.errors().note();
-                LOG.warn("Cannot save the decision log: {}", failure.toString());
-              }
-            });
+        .execute(() -> {
+          try {
+            if (tooLong) {
+              file.replace(log.entries());
+            } else {
+              file.append(news);
+            }
+          } catch (IOException failure) {
+            disk.errors().note();
+            LOG.warn("Cannot save the decision log: {}", failure.toString());
+          }
+        });
   }
 }

@@ -66,17 +66,16 @@ final class HistoryService {
         control,
         (from, bytes) -> exchange.receive(from, HistoryMessageCodec.decode(bytes), clock.millis()));
     disk.fileThread()
-        .execute(
-            () -> {
-              try {
-                Loaded found = file.load();
-                control.execute(() -> resume(found));
-              } catch (IOException unreadable) {
-                disk.errors().note();
-                LOG.warn("Cannot read the load history; starting with an empty one", unreadable);
-                control.execute(() -> resume(new Loaded(List.of(), false)));
-              }
-            });
+        .execute(() -> {
+          try {
+            Loaded found = file.load();
+            control.execute(() -> resume(found));
+          } catch (IOException unreadable) {
+            disk.errors().note();
+            LOG.warn("Cannot read the load history; starting with an empty one", unreadable);
+            control.execute(() -> resume(new Loaded(List.of(), false)));
+          }
+        });
   }
 
   private void resume(Loaded found) {
@@ -118,18 +117,17 @@ final class HistoryService {
     List<HistoryPart> parts = all ? book.all() : book.news(savedAtMillis);
     savedAtMillis = nowMillis;
     disk.fileThread()
-        .execute(
-            () -> {
-              try {
-                if (all) {
-                  file.replace(parts);
-                } else {
-                  file.append(parts);
-                }
-              } catch (IOException failure) {
-                disk.errors().note();
-                LOG.warn("Cannot save the load history: {}", failure.toString());
-              }
-            });
+        .execute(() -> {
+          try {
+            if (all) {
+              file.replace(parts);
+            } else {
+              file.append(parts);
+            }
+          } catch (IOException failure) {
+            disk.errors().note();
+            LOG.warn("Cannot save the load history: {}", failure.toString());
+          }
+        });
   }
 }

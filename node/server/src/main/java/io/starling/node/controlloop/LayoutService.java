@@ -177,16 +177,14 @@ public final class LayoutService {
   }
 
   private void afterSurvey(Runnable task, Consumer<Reply> failed) {
-    node.run(
-        () ->
-            survey(
-                reply -> {
-                  if (reply instanceof Reply.Failure) {
-                    failed.accept(reply);
-                  } else {
-                    task.run();
-                  }
-                }));
+    node.run(() ->
+        survey(reply -> {
+          if (reply instanceof Reply.Failure) {
+            failed.accept(reply);
+          } else {
+            task.run();
+          }
+        }));
   }
 
   private void record(
@@ -310,9 +308,8 @@ public final class LayoutService {
   static List<LayoutEvent> eventsOf(LayoutChange change) {
     return change.next().state().getEventsList().stream()
         .filter(event -> event.getVersion() == change.next().version())
-        .map(
-            event ->
-                event.toBuilder().setWhat(event.getWhat().replaceAll("'.*'", "of keys")).build())
+        .map(event ->
+            event.toBuilder().setWhat(event.getWhat().replaceAll("'.*'", "of keys")).build())
         .toList();
   }
 }

@@ -107,11 +107,10 @@ public final class PartitionService {
   private void sample(Shard shard, TransactionDriver driver, boolean checks) {
     Reservoir.Sample<byte[]> keys = shard.hotKeys().commandKeys().take();
     Reservoir.Sample<List<Key>> transactions = driver.crossings().take();
-    thread.execute(
-        () -> {
-          commands.add(keys);
-          crossings.add(transactions);
-        });
+    thread.execute(() -> {
+      commands.add(keys);
+      crossings.add(transactions);
+    });
     if (checks) {
       layouts.checkPrimaries(shard);
     }
@@ -176,13 +175,12 @@ public final class PartitionService {
       double segments = node.configurations().segmentCount();
       return new GroupRoom(
           controller.input().statuses().stream()
-              .map(
-                  status ->
-                      new GroupRoom.NodeMemory(
-                          status.nodeId(),
-                          status.report().load().used().memory(),
-                          status.report().load().capacity().memory(),
-                          node.configurations().copiesOf(status.nodeId()) / segments))
+              .map(status ->
+                  new GroupRoom.NodeMemory(
+                      status.nodeId(),
+                      status.report().load().used().memory(),
+                      status.report().load().capacity().memory(),
+                      node.configurations().copiesOf(status.nodeId()) / segments))
               .toList());
     }
 

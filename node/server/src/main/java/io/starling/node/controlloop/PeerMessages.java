@@ -29,14 +29,13 @@ public final class PeerMessages {
         kind,
         (unused, from, payload) -> {
           byte[] bytes = ByteBufUtil.getBytes(payload);
-          executor.execute(
-              () -> {
-                try {
-                  handler.accept(from, bytes);
-                } catch (IllegalArgumentException malformed) {
-                  LOG.warn("Dropped a malformed message from {}: {}", from, malformed.getMessage());
-                }
-              });
+          executor.execute(() -> {
+            try {
+              handler.accept(from, bytes);
+            } catch (IllegalArgumentException malformed) {
+              LOG.warn("Dropped a malformed message from {}: {}", from, malformed.getMessage());
+            }
+          });
         });
   }
 }

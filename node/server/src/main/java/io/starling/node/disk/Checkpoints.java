@@ -146,12 +146,11 @@ final class Checkpoints {
     // The floors must be durable before their records are cut or skipped.
     syncMetadata.run();
     checkpoint.cut(position);
-    dirty.endSync(
-        (segment, upTo) -> {
-          if (upTo > position) {
-            notes.upTo(segment, upTo);
-          }
-        });
+    dirty.endSync((segment, upTo) -> {
+      if (upTo > position) {
+        notes.upTo(segment, upTo);
+      }
+    });
     cutAt = position;
     cutAtNanos = System.nanoTime();
     nothingToCutAtNanos = cutAtNanos;

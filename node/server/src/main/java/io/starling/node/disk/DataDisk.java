@@ -121,10 +121,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     this.fileOperations = new FileOperations(fileThread::execute);
     // The journal may for a moment want room for more than there was at any time.
     StoreSpace forStores =
-        new StoreSpace(
-            bytes ->
-                ballast.makeRoomFor(bytes)
-                    || DiskSpace.of(settings.directory(), 0).hasRoomFor(bytes));
+        new StoreSpace(bytes ->
+            ballast.makeRoomFor(bytes) || DiskSpace.of(settings.directory(), 0).hasRoomFor(bytes));
     try {
       this.stores =
           StoreCatalogue.open(
@@ -364,11 +362,10 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
 
     @Override
     public SegmentCopy begin() {
-      return add(
-          store ->
-              journalled
-                  ? SegmentCopy.open(segment, store, logOf(segment), Version.ZERO)
-                  : SegmentCopy.beginLoad(segment, store, logOf(segment)));
+      return add(store ->
+          journalled
+              ? SegmentCopy.open(segment, store, logOf(segment), Version.ZERO)
+              : SegmentCopy.beginLoad(segment, store, logOf(segment)));
     }
 
     @Override

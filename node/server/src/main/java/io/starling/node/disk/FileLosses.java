@@ -79,9 +79,8 @@ final class FileLosses implements LossListener {
             (position, record) -> {
               if (record instanceof Written(int segment, Write.Put put)) {
                 put.entries().stream()
-                    .filter(
-                        each ->
-                            each.entry().value().length > ChronicleSegmentStore.INLINE_LENGTH_MAX)
+                    .filter(each ->
+                        each.entry().value().length > ChronicleSegmentStore.INLINE_LENGTH_MAX)
                     .forEach(each -> keys.add(each.key()));
               }
             });

@@ -148,31 +148,30 @@ final class Recovery {
   record Notes(FloorRecords floors, LoadRecords loads) {}
 
   private void judge(SortedMap<Integer, StoreOpening> openings, JournalReplay replay) {
-    openings.forEach(
-        (segment, opening) -> {
-          switch (opening) {
-            case Intact intact -> {}
-            case Recovered recovered -> {
-              if (isDamaged(recovered, replay.replays(segment) ? TORN_ENTRIES_MAX : 0)) {
-                LOG.warn(
-                    "Segment {}: {}; verifying the local replica and repairing it from other members",
-                    segment,
-                    recovered);
-                // The replay has restored the entries that a power loss tore.
-                mark(segment, mayHaveLostPages() ? CopyMarks::asTorn : CopyMarks::asMissingEntries);
-              } else if (wasCleanStop() && !failure.isThere()) {
-                LOG.warn("Segment {}: repaired a damaged file index", segment);
-              }
-            }
-            case Quarantined quarantined -> {
-              LOG.warn(
-                  "Segment {}: files quarantined ({}); refilling from other members, if any has a copy",
-                  segment,
-                  quarantined.reason());
-              mark(segment, marks -> CopyMarks.LOST);
-            }
+    openings.forEach((segment, opening) -> {
+      switch (opening) {
+        case Intact intact -> {}
+        case Recovered recovered -> {
+          if (isDamaged(recovered, replay.replays(segment) ? TORN_ENTRIES_MAX : 0)) {
+            LOG.warn(
+                "Segment {}: {}; verifying the local replica and repairing it from other members",
+                segment,
+                recovered);
+            // The replay has restored the entries that a power loss tore.
+            mark(segment, mayHaveLostPages() ? CopyMarks::asTorn : CopyMarks::asMissingEntries);
+          } else if (wasCleanStop() && !failure.isThere()) {
+            LOG.warn("Segment {}: repaired a damaged file index", segment);
           }
-        });
+        }
+        case Quarantined quarantined -> {
+          LOG.warn(
+              "Segment {}: files quarantined ({}); refilling from other members, if any has a copy",
+              segment,
+              quarantined.reason());
+          mark(segment, marks -> CopyMarks.LOST);
+        }
+      }
+    });
   }
 
   /**
@@ -194,15 +193,14 @@ final class Recovery {
   private void judgeMissing(StoreCatalogue stores) {
     segments
         .all()
-        .forEach(
-            (segment, record) -> {
-              if (hadCopy(record) && stores.find(segment).isEmpty()) {
-                LOG.warn(
-                    "Segment {}: files missing; refilling from other members, if any has a copy",
-                    segment);
-                mark(segment, marks -> CopyMarks.LOST);
-              }
-            });
+        .forEach((segment, record) -> {
+          if (hadCopy(record) && stores.find(segment).isEmpty()) {
+            LOG.warn(
+                "Segment {}: files missing; refilling from other members, if any has a copy",
+                segment);
+            mark(segment, marks -> CopyMarks.LOST);
+          }
+        });
   }
 
   /** Only a founder is a member before it has a copy. A staged learner may already be a member. */

@@ -183,29 +183,27 @@ final class WriteBuffers implements DiskSpace {
   }
 
   private List<Future<?>> flush(List<Backlog> batch, StoreCatalogue stores) {
-    return inEachLoop(
-        loop -> {
-          List<Integer> own = new ArrayList<>();
-          for (Backlog each : batch) {
-            if (each.segment() % loopCount == loop) {
-              stores.find(each.segment()).ifPresent(map -> map.expectWrites(each.costBytes()));
-              own.add(each.segment());
-            }
-          }
-          bufferOf(loop).flush(own);
-        });
+    return inEachLoop(loop -> {
+      List<Integer> own = new ArrayList<>();
+      for (Backlog each : batch) {
+        if (each.segment() % loopCount == loop) {
+          stores.find(each.segment()).ifPresent(map -> map.expectWrites(each.costBytes()));
+          own.add(each.segment());
+        }
+      }
+      bufferOf(loop).flush(own);
+    });
   }
 
   private List<Future<?>> inEachLoop(IntConsumer task) {
     List<Future<?>> running = new ArrayList<>();
-    loops.forEach(
-        (index, loop) -> {
-          if (loop.inEventLoop()) {
-            task.accept(index);
-          } else {
-            running.add(loop.submit(() -> task.accept(index)));
-          }
-        });
+    loops.forEach((index, loop) -> {
+      if (loop.inEventLoop()) {
+        task.accept(index);
+      } else {
+        running.add(loop.submit(() -> task.accept(index)));
+      }
+    });
     return running;
   }
 

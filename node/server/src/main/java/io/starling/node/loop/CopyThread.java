@@ -38,15 +38,14 @@ final class CopyThread implements CopyWorker {
 
   @Override
   public void offload(Runnable work, Consumer<@Nullable RuntimeException> then) {
-    thread.execute(
-        () -> {
-          RuntimeException failure = attempt(work);
-          try {
-            loop.execute(() -> then.accept(failure));
-          } catch (RejectedExecutionException stopped) {
-            LOG.debug("The node stopped during a bulk transfer", stopped);
-          }
-        });
+    thread.execute(() -> {
+      RuntimeException failure = attempt(work);
+      try {
+        loop.execute(() -> then.accept(failure));
+      } catch (RejectedExecutionException stopped) {
+        LOG.debug("The node stopped during a bulk transfer", stopped);
+      }
+    });
   }
 
   private static @Nullable RuntimeException attempt(Runnable work) {

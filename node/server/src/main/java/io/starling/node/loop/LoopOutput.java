@@ -109,11 +109,10 @@ record LoopOutput(
   @Override
   public void prepareLoad(int segment, StoreExtent expected, Consumer<PreparedLoad> then) {
     disk.fileThread()
-        .execute(
-            () -> {
-              PreparedLoad prepared = disk.prepareLoad(segment, expected);
-              eventLoop.execute(() -> then.accept(prepared));
-            });
+        .execute(() -> {
+          PreparedLoad prepared = disk.prepareLoad(segment, expected);
+          eventLoop.execute(() -> then.accept(prepared));
+        });
   }
 
   @Override

@@ -440,11 +440,10 @@ public final class NodeLoop {
   private void tryAgainSoon() {
     if (!triesAgain) {
       triesAgain = true;
-      eventLoop.execute(
-          () -> {
-            triesAgain = false;
-            bugs.run(() -> dispatcher.tryAgain(now()));
-          });
+      eventLoop.execute(() -> {
+        triesAgain = false;
+        bugs.run(() -> dispatcher.tryAgain(now()));
+      });
     }
   }
 

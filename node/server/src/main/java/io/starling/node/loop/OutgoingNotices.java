@@ -51,12 +51,9 @@ final class OutgoingNotices {
   void flush() {
     if (bytes > 0) {
       bytes = 0;
-      byPeer.forEach(
-          (peer, notices) ->
-              transport.send(
-                  peer,
-                  PeerKind.CHANGE_NOTICES,
-                  Unpooled.wrappedBuffer(NoticeCodec.encode(notices))));
+      byPeer.forEach((peer, notices) ->
+          transport.send(
+              peer, PeerKind.CHANGE_NOTICES, Unpooled.wrappedBuffer(NoticeCodec.encode(notices))));
       byPeer.clear();
     }
   }

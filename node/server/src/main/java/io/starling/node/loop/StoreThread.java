@@ -52,11 +52,10 @@ public final class StoreThread implements AutoCloseable {
    * @param store blocks
    */
   public void whenStored(EventExecutor loop, Runnable store, Runnable then) {
-    execute(
-        () -> {
-          store.run();
-          loop.execute(then);
-        });
+    execute(() -> {
+      store.run();
+      loop.execute(then);
+    });
   }
 
   /** Runs something that may wait for the disk; after what came before. */

@@ -103,14 +103,13 @@ public final class TransitionLog {
 
   /** Writes what has gathered; to be called a few times a second. */
   void flush() {
-    groups.forEach(
-        (kind, group) ->
-            LOG.info(
-                "{} segment(s) {} (segment@epoch:{}{})",
-                group.count,
-                kind,
-                group.examples,
-                group.count > EXAMPLES_MAX ? " ..." : ""));
+    groups.forEach((kind, group) ->
+        LOG.info(
+            "{} segment(s) {} (segment@epoch:{}{})",
+            group.count,
+            kind,
+            group.examples,
+            group.count > EXAMPLES_MAX ? " ..." : ""));
     groups.clear();
   }
 }

@@ -55,11 +55,10 @@ public final class LoadRecords {
   void forgetBeyond(long journalEnd) {
     metadata
         .withPrefix(PREFIX)
-        .forEach(
-            (name, record) -> {
-              if (ByteBuffer.wrap(record).getLong() > journalEnd) {
-                put(name, journalEnd);
-              }
-            });
+        .forEach((name, record) -> {
+          if (ByteBuffer.wrap(record).getLong() > journalEnd) {
+            put(name, journalEnd);
+          }
+        });
   }
 }

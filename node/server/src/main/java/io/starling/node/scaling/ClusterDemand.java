@@ -165,9 +165,8 @@ public record ClusterDemand(List<NodeReport> reports, boolean evicts) {
 
   private static List<KnownEvent> known(List<EventLoad> events) {
     return events.stream()
-        .map(
-            event ->
-                new KnownEvent("announced", event.fromMillis(), event.toMillis(), event.factor()))
+        .map(event ->
+            new KnownEvent("announced", event.fromMillis(), event.toMillis(), event.factor()))
         .toList();
   }
 

@@ -170,11 +170,10 @@ public final class ScaleAdvisor {
     }
     open.cost()
         .observe(demand)
-        .ifPresent(
-            cost -> {
-              coveredMillis += open.requests().writeTo(history, cost);
-              planner.retrain();
-            });
+        .ifPresent(cost -> {
+          coveredMillis += open.requests().writeTo(history, cost);
+          planner.retrain();
+        });
     if (open.cost().isFinal()) {
       imported = null;
     }

@@ -148,12 +148,11 @@ final class Bootstrap {
   private static List<PeerAddress> resolve(NettyPeerTransport transport, List<PeerAddress> seeds) {
     List<CompletableFuture<List<PeerAddress>>> lookups =
         seeds.stream()
-            .map(
-                seed ->
-                    transport
-                        .resolve(seed)
-                        .exceptionally(unknown -> List.of(seed))
-                        .toCompletableFuture())
+            .map(seed ->
+                transport
+                    .resolve(seed)
+                    .exceptionally(unknown -> List.of(seed))
+                    .toCompletableFuture())
             .toList();
     return lookups.stream().flatMap(lookup -> lookup.join().stream()).distinct().toList();
   }
@@ -241,7 +240,8 @@ final class Bootstrap {
           belongs to a different cluster: %s.
           To join the seed's cluster, remove %s, or give an empty directory with --data; existing \
           data is not carried over.
-          To keep using the existing data, start without --seed."""
+          To keep using the existing data, start without --seed.\
+          """
               .formatted(other.text(), data));
     }
   }

@@ -109,20 +109,19 @@ final class ClientShedding {
             nowMillis);
     List<ClientMover.Order> orders = new ArrayList<>();
     List<NamePins.Pin> pins = new ArrayList<>();
-    targets.forEach(
-        (index, to) -> {
-          Movable movable = movables.get(index);
-          ClientGroup group = movable.group();
-          if (group == null) {
-            pins.add(new NamePins.Pin(movable.name(), to, nowMillis));
-          } else {
-            orders.add(
-                new ClientMover.Order(
-                    group,
-                    follows.test(group) ? eligible.get(to) : null,
-                    closes() ? Closing.WHEN_SAFE : Closing.NEVER));
-          }
-        });
+    targets.forEach((index, to) -> {
+      Movable movable = movables.get(index);
+      ClientGroup group = movable.group();
+      if (group == null) {
+        pins.add(new NamePins.Pin(movable.name(), to, nowMillis));
+      } else {
+        orders.add(
+            new ClientMover.Order(
+                group,
+                follows.test(group) ? eligible.get(to) : null,
+                closes() ? Closing.WHEN_SAFE : Closing.NEVER));
+      }
+    });
     if (!targets.isEmpty()) {
       LOG.info(
           "This node's clients overload it; moving {} client(s) and the Sentinel names {}",
@@ -146,14 +145,13 @@ final class ClientShedding {
     var unused =
         catalog
             .update(current -> List.of(NamePins.in(current).with(pins).toChange()))
-            .thenAccept(
-                outcome -> {
-                  if (outcome.equals(Reply.OK)) {
-                    var unusedToo = mover.send(closings, NAME_DELAY, SPREAD);
-                  } else {
-                    LOG.warn("Could not move Sentinel names: {}", outcome);
-                  }
-                });
+            .thenAccept(outcome -> {
+              if (outcome.equals(Reply.OK)) {
+                var unusedToo = mover.send(closings, NAME_DELAY, SPREAD);
+              } else {
+                LOG.warn("Could not move Sentinel names: {}", outcome);
+              }
+            });
   }
 
   /** The names share equally in the requests of the connections that cannot be told to move. */

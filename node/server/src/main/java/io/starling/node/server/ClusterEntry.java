@@ -105,12 +105,11 @@ record ClusterEntry(
   void startMembership(ScaleCubeMembership membership) {
     membership
         .start()
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                LOG.error("could not start cluster membership", failure);
-              }
-              founding.welcome();
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            LOG.error("could not start cluster membership", failure);
+          }
+          founding.welcome();
+        });
   }
 }

@@ -185,26 +185,24 @@ final class ControlPlane {
    */
   void start(KnownPeers knownPeers, Runnable removed, Runnable afterTick) {
     PlacementReconciler placement = controller.placement();
-    loop.start(
-        tick -> {
-          targets.update(
-              parts.membership().members(),
-              node -> parts.configurations().copiesOf(node) > 0,
-              parts.clock().millis());
-          recovery.run(placement, removed);
-          // Read first: a node that leaves during the tick is not yet listed as away.
-          List<NodeId> left = lastSeen.nodes();
-          tick.run();
-          initialReplication.tick(System.nanoTime());
-          picture.tick();
-          weight.tick();
-          afterTick.run();
-          lastSeen.forget(
-              left.stream().filter(node -> !placement.away().containsKey(node)).toList());
-          knownPeers.note(parts.membership().members());
-          scaleAdvice.tick(clusterApi);
-          clusterApi.tick();
-        });
+    loop.start(tick -> {
+      targets.update(
+          parts.membership().members(),
+          node -> parts.configurations().copiesOf(node) > 0,
+          parts.clock().millis());
+      recovery.run(placement, removed);
+      // Read first: a node that leaves during the tick is not yet listed as away.
+      List<NodeId> left = lastSeen.nodes();
+      tick.run();
+      initialReplication.tick(System.nanoTime());
+      picture.tick();
+      weight.tick();
+      afterTick.run();
+      lastSeen.forget(left.stream().filter(node -> !placement.away().containsKey(node)).toList());
+      knownPeers.note(parts.membership().members());
+      scaleAdvice.tick(clusterApi);
+      clusterApi.tick();
+    });
   }
 
   /**

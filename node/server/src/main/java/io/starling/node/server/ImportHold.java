@@ -106,9 +106,8 @@ final class ImportHold implements ConnectionExtension {
 
   @Override
   public List<ConnectionExtension.Check> checks() {
-    return List.of(
-        (connection, command, arguments) ->
-            owner.isEmpty() || permits(connection, command) ? null : REFUSAL);
+    return List.of((connection, command, arguments) ->
+        owner.isEmpty() || permits(connection, command) ? null : REFUSAL);
   }
 
   private boolean permits(Connection connection, Command command) {

@@ -31,11 +31,10 @@ final class LargeRequestParameters {
         text -> {
           try {
             LargeLimits unused = LargeRequestSettings.with(limits.get(), setting, text);
-            return new Parameter.Plan.Accepted(
-                () -> {
-                  limits.updateAndGet(now -> LargeRequestSettings.with(now, setting, text));
-                  onChange.run();
-                });
+            return new Parameter.Plan.Accepted(() -> {
+              limits.updateAndGet(now -> LargeRequestSettings.with(now, setting, text));
+              onChange.run();
+            });
           } catch (InvalidSettingException invalid) {
             return new Parameter.Plan.Rejected(String.valueOf(invalid.getMessage()));
           }

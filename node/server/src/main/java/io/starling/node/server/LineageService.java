@@ -78,11 +78,10 @@ final class LineageService implements Lineages.Output {
     }
     Duration age = stored.ageAt(parts.clock().now().wallMillis());
     boolean inquires = lineages.isInquiring();
-    inEachShard(
-        shard -> {
-          shard.setDiskAge(age);
-          shard.setInquiring(inquires);
-        });
+    inEachShard(shard -> {
+      shard.setDiskAge(age);
+      shard.setInquiring(inquires);
+    });
   }
 
   /** Call it when the loops have their segments, before the peer port accepts connections. */
@@ -127,9 +126,8 @@ final class LineageService implements Lineages.Output {
     }
     List<PeerAddress> addresses = entry.addresses(parts.settings().network());
     CountDownLatch answers = new CountDownLatch(addresses.size());
-    addresses.forEach(
-        address ->
-            parts.transport().connect(address).whenComplete((node, end) -> answers.countDown()));
+    addresses.forEach(address ->
+        parts.transport().connect(address).whenComplete((node, end) -> answers.countDown()));
     boolean unused = answers.await(ANSWER_TIME.toNanos(), TimeUnit.NANOSECONDS);
     if (lineages.takeTwinSuspicion()) {
       return false;
@@ -248,27 +246,25 @@ final class LineageService implements Lineages.Output {
   }
 
   private void lookForPrimaries() {
-    inEachShard(
-        shard -> {
-          if (shard.replicas().stream().noneMatch(Replica::awaitsFirstPrimary)) {
-            withAllPrimaries.add(shard);
-          }
-        });
+    inEachShard(shard -> {
+      if (shard.replicas().stream().noneMatch(Replica::awaitsFirstPrimary)) {
+        withAllPrimaries.add(shard);
+      }
+    });
   }
 
   private void disown(boolean restored, Runnable then) {
     catalog.renewWriter();
     AtomicInteger pending = new AtomicInteger(parts.loops().all().size());
-    inEachShard(
-        shard ->
-            shard.rollBack(
-                parts.clock().now(),
-                restored,
-                () -> {
-                  if (pending.decrementAndGet() == 0) {
-                    then.run();
-                  }
-                }));
+    inEachShard(shard ->
+        shard.rollBack(
+            parts.clock().now(),
+            restored,
+            () -> {
+              if (pending.decrementAndGet() == 0) {
+                then.run();
+              }
+            }));
   }
 
   @Override

@@ -49,12 +49,8 @@ record PubSubLink(PeerTransport transport) {
             broker.disconnected(peer);
           }
         });
-    broker.start(
-        () ->
-            membership.members().stream()
-                .map(Member::nodeId)
-                .filter(id -> !id.equals(self))
-                .toList());
+    broker.start(() ->
+        membership.members().stream().map(Member::nodeId).filter(id -> !id.equals(self)).toList());
   }
 
   private static void receive(Broker broker, NodeId from, ByteBuf payload) {

@@ -205,17 +205,16 @@ final class ScaleService implements AdminAction {
     }
     List<NodeId> peers = live.stream().filter(node -> !node.equals(parts.disk().nodeId())).toList();
     from.next(peers, nowNanos)
-        .ifPresent(
-            peer -> {
-              asking = true;
-              var unused =
-                  cluster
-                      .call(
-                          peer,
-                          PeerAction.DEMAND,
-                          Map.of("covered", Long.toString(advisor.coveredMillis())))
-                      .thenAcceptAsync(result -> received(from, peer, result), thread);
-            });
+        .ifPresent(peer -> {
+          asking = true;
+          var unused =
+              cluster
+                  .call(
+                      peer,
+                      PeerAction.DEMAND,
+                      Map.of("covered", Long.toString(advisor.coveredMillis())))
+                  .thenAcceptAsync(result -> received(from, peer, result), thread);
+        });
   }
 
   private synchronized void received(HistorySources from, NodeId peer, CallResult result) {

@@ -38,15 +38,14 @@ final class RedisConversion {
    */
   RedisConversion(Map<String, String> directives, Function<String, Optional<Setting>> equivalents) {
     this.directives = directives;
-    directives.forEach(
-        (name, value) -> {
-          Setting setting = equivalents.apply(name).orElse(null);
-          if (setting != null && applies(name)) {
-            converted.put(setting, convert(setting, value));
-          } else if (!isAccountedFor(name)) {
-            dropped.add(name);
-          }
-        });
+    directives.forEach((name, value) -> {
+      Setting setting = equivalents.apply(name).orElse(null);
+      if (setting != null && applies(name)) {
+        converted.put(setting, convert(setting, value));
+      } else if (!isAccountedFor(name)) {
+        dropped.add(name);
+      }
+    });
     notePorts();
     noteAddresses();
     noteProtections();

@@ -118,19 +118,18 @@ public final class ClusterSnapshot implements AutoCloseable {
 
   /** Renews the snapshot at its sources, and repeats a request that may have been lost. */
   void tick(long nowNanos) {
-    heardNanos.forEach(
-        (source, heard) -> {
-          if (nowNanos - heard > Snapshots.SILENCE_MAX.toNanos()) {
-            fail(
-                "node "
-                    + source
-                    + " has not answered for "
-                    + Snapshots.SILENCE_MAX.toSeconds()
-                    + " seconds");
-          } else {
-            peers.accept(source, SnapshotMessage.newBuilder().setKeep(Keep.getDefaultInstance()));
-          }
-        });
+    heardNanos.forEach((source, heard) -> {
+      if (nowNanos - heard > Snapshots.SILENCE_MAX.toNanos()) {
+        fail(
+            "node "
+                + source
+                + " has not answered for "
+                + Snapshots.SILENCE_MAX.toSeconds()
+                + " seconds");
+      } else {
+        peers.accept(source, SnapshotMessage.newBuilder().setKeep(Keep.getDefaultInstance()));
+      }
+    });
     Request request = current;
     if (request != null && !request.answer().isDone()) {
       send(request);

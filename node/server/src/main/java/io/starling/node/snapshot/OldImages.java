@@ -55,11 +55,10 @@ final class OldImages {
     }
     queue.add(image);
     if (bytes >= WRITE_BYTES && !scheduled.getAndSet(true)) {
-      writer.execute(
-          () -> {
-            scheduled.set(false);
-            drain();
-          });
+      writer.execute(() -> {
+        scheduled.set(false);
+        drain();
+      });
     }
   }
 

@@ -98,9 +98,8 @@ public final class Snapshots {
     exports.remove(id);
     network
         .nodes()
-        .forEach(
-            node ->
-                send(node, id, SnapshotMessage.newBuilder().setClose(Close.getDefaultInstance())));
+        .forEach(node ->
+            send(node, id, SnapshotMessage.newBuilder().setClose(Close.getDefaultInstance())));
   }
 
   /** Begins a part; in the segment's event loop. */
@@ -175,15 +174,13 @@ public final class Snapshots {
   void tick() {
     long now = nanos.getAsLong();
     exports.values().forEach(export -> export.tick(now));
-    sources.forEach(
-        (id, source) -> {
-          if (now - source.renewedNanos() > SILENCE_MAX.toNanos()) {
-            LOG.warn(
-                "Freeing a snapshot that no node has renewed for {} seconds",
-                SILENCE_MAX.toSeconds());
-            free(id);
-          }
-        });
+    sources.forEach((id, source) -> {
+      if (now - source.renewedNanos() > SILENCE_MAX.toNanos()) {
+        LOG.warn(
+            "Freeing a snapshot that no node has renewed for {} seconds", SILENCE_MAX.toSeconds());
+        free(id);
+      }
+    });
   }
 
   int sourceCount() {

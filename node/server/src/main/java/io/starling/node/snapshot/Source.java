@@ -95,11 +95,10 @@ final class Source {
     Thread encoder =
         new DefaultThreadFactory("starling-snapshot-source", true)
             .newThread(() -> encode(parts, chunks));
-    encoder.setUncaughtExceptionHandler(
-        (thread, thrown) -> {
-          fail(SnapshotException.reasonOf(thrown));
-          answers.accept(SnapshotMessage.newBuilder().setFailure(Objects.requireNonNull(failure)));
-        });
+    encoder.setUncaughtExceptionHandler((thread, thrown) -> {
+      fail(SnapshotException.reasonOf(thrown));
+      answers.accept(SnapshotMessage.newBuilder().setFailure(Objects.requireNonNull(failure)));
+    });
     encoder.start();
     return chunks;
   }

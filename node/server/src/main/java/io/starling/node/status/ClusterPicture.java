@@ -224,10 +224,9 @@ public final class ClusterPicture implements StatusSource, Readiness {
         featureLevel(),
         loops.all().stream()
             .flatMap(loop -> loop.transactions().inDoubt().stream())
-            .map(
-                it ->
-                    new StatusReport.InDoubtReport(
-                        it.record().id().toString(), it.segment(), it.record().peer()))
+            .map(it ->
+                new StatusReport.InDoubtReport(
+                    it.record().id().toString(), it.segment(), it.record().peer()))
             .toList(),
         restore.get().stream().map(ClusterPicture::restoreReport).toList(),
         zoneSurvey().reports());
@@ -285,12 +284,10 @@ public final class ClusterPicture implements StatusSource, Readiness {
     NavigableSet<NodeId> present = present();
     return segments().stream()
         .filter(SegmentSnapshot::open)
-        .mapToLong(
-            segment ->
-                segment.configuration().othersThan(segment.configuration().primary()).stream()
-                    .filter(
-                        node -> present.contains(node) && !segment.equalMembers().contains(node))
-                    .count())
+        .mapToLong(segment ->
+            segment.configuration().othersThan(segment.configuration().primary()).stream()
+                .filter(node -> present.contains(node) && !segment.equalMembers().contains(node))
+                .count())
         .sum();
   }
 

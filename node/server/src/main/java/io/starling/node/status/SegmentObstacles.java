@@ -53,9 +53,8 @@ final class SegmentObstacles {
     List<SegmentSnapshot> unserved =
         segments.stream()
             .filter(isServed.negate())
-            .filter(
-                each ->
-                    !each.isUnservedBy(self) || lacksMajority(each, present) || !isExcused(each))
+            .filter(each ->
+                !each.isUnservedBy(self) || lacksMajority(each, present) || !isExcused(each))
             .toList();
     List<String> obstacles = new ArrayList<>();
     add(obstacles, unserved, "segments have no serving primary reachable from this node");

@@ -41,11 +41,10 @@ public final class HandshakeThreads implements Executor {
 
   @Override
   public void execute(Runnable step) {
-    threads.execute(
-        () -> {
-          takeAwaiting().forEach(Runnable::run);
-          step.run();
-        });
+    threads.execute(() -> {
+      takeAwaiting().forEach(Runnable::run);
+      step.run();
+    });
   }
 
   /** Whether enough handshakes wait. If so, a task runs once, when half of them are done. */

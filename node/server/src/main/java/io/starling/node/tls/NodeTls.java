@@ -115,11 +115,10 @@ public final class NodeTls implements AutoCloseable {
   /** The contexts of the peer port; empty without TLS. */
   public Optional<PeerTls> forPeers() {
     return Optional.ofNullable(peers)
-        .map(
-            loaded ->
-                new PeerTls(
-                    new CurrentSslContext(() -> loaded.contexts().acceptorContext()),
-                    new CurrentSslContext(() -> loaded.contexts().dialerContext())));
+        .map(loaded ->
+            new PeerTls(
+                new CurrentSslContext(() -> loaded.contexts().acceptorContext()),
+                new CurrentSslContext(() -> loaded.contexts().dialerContext())));
   }
 
   /** When the loaded certificates expire, in Unix seconds, by kind of port. */

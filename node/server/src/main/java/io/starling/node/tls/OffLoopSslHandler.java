@@ -50,16 +50,15 @@ final class OffLoopSslHandler extends SslHandler {
     @Override
     public void execute(Runnable step) {
       unfinished.incrementAndGet();
-      HandshakeThreads.SHARED.execute(
-          () -> {
-            try {
-              if (!abandoned) {
-                step.run();
-              }
-            } finally {
-              unfinished.decrementAndGet();
-            }
-          });
+      HandshakeThreads.SHARED.execute(() -> {
+        try {
+          if (!abandoned) {
+            step.run();
+          }
+        } finally {
+          unfinished.decrementAndGet();
+        }
+      });
     }
   }
 }

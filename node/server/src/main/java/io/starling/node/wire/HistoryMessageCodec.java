@@ -41,20 +41,18 @@ public final class HistoryMessageCodec {
     ReadsAnsweredProto.Builder proto = ReadsAnsweredProto.newBuilder();
     report
         .reads()
-        .forEach(
-            (segment, reads) ->
-                proto.addAnswered(ReadCountProto.newBuilder().setSegment(segment).setReads(reads)));
+        .forEach((segment, reads) ->
+            proto.addAnswered(ReadCountProto.newBuilder().setSegment(segment).setReads(reads)));
     report
         .unrecorded()
-        .forEach(
-            (segment, count) ->
-                proto.addUnrecorded(
-                    ReadCountProto.newBuilder()
-                        .setSegment(segment)
-                        .setReads(count.reads())
-                        .setBytesIn(count.bytesIn())
-                        .setBytesOut(count.bytesOut())
-                        .setProcessorNanos(count.processorNanos())));
+        .forEach((segment, count) ->
+            proto.addUnrecorded(
+                ReadCountProto.newBuilder()
+                    .setSegment(segment)
+                    .setReads(count.reads())
+                    .setBytesIn(count.bytesIn())
+                    .setBytesOut(count.bytesOut())
+                    .setProcessorNanos(count.processorNanos())));
     return proto.build();
   }
 

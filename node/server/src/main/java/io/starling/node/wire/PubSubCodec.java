@@ -68,12 +68,11 @@ public final class PubSubCodec {
     PubSubProto.Answer.Builder proto = PubSubProto.Answer.newBuilder();
     counts
         .byName()
-        .forEach(
-            (name, count) ->
-                proto.addCounts(
-                    PubSubProto.Count.newBuilder()
-                        .setName(unsafeWrap(name.bytes()))
-                        .setSubscribers(count)));
+        .forEach((name, count) ->
+            proto.addCounts(
+                PubSubProto.Count.newBuilder()
+                    .setName(unsafeWrap(name.bytes()))
+                    .setSubscribers(count)));
     return proto.setOverLimit(counts.isOverLimit());
   }
 

@@ -36,10 +36,8 @@ final class VersionsCodec {
   static VersionsWanted wanted(int segment, long epoch, VersionsWantedProto proto) {
     List<Question> questions =
         proto.getQuestionsList().stream()
-            .map(
-                one ->
-                    new Question(
-                        one.getId(), one.getKeysList().stream().map(WriteCodec::key).toList()))
+            .map(one ->
+                new Question(one.getId(), one.getKeysList().stream().map(WriteCodec::key).toList()))
             .toList();
     return new VersionsWanted(segment, epoch, questions);
   }
@@ -47,11 +45,10 @@ final class VersionsCodec {
   static VersionsReply told(int segment, long epoch, VersionsToldProto proto) {
     List<Word> words =
         proto.getWordsList().stream()
-            .map(
-                one ->
-                    new Word(
-                        one.getId(),
-                        one.getVersionsList().stream().map(WriteCodec::fromProto).toList()))
+            .map(one ->
+                new Word(
+                    one.getId(),
+                    one.getVersionsList().stream().map(WriteCodec::fromProto).toList()))
             .toList();
     return new VersionsReply(segment, epoch, proto.getWallMillis(), proto.getQuietNanos(), words);
   }

@@ -27,7 +27,8 @@ class EventAddReportTest {
         """
         added
         Expected moves: 3 primary roles and 1 copy (1.0 MiB), in about 40 s.
-        Busiest node during the event: 60% CPU (120% without these moves).""",
+        Busiest node during the event: 60% CPU (120% without these moves).\
+        """,
         report(AMPLE, 4, 0.6, 0.1).text());
   }
 

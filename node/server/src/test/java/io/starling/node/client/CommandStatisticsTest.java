@@ -146,10 +146,9 @@ class CommandStatisticsTest {
                 ? CommandErrors.unknownCommand(request.arguments())
                 : port.node.evaluate(request);
     assertLines(run("MSET a 1 b 2", "INFO"), "db0:keys=2,.*", "keyspace_segments_estimated:0");
-    port.inLoop(
-        () ->
-            assertEquals(
-                2 * 16, port.node.requests.stream().filter(SegmentRequest::isMonitoring).count()));
+    port.inLoop(() ->
+        assertEquals(
+            2 * 16, port.node.requests.stream().filter(SegmentRequest::isMonitoring).count()));
   }
 
   @Test

@@ -186,14 +186,13 @@ class JournalBeforeOutputTest {
             index -> segment);
     CompletableFuture<Boolean> journalled = new CompletableFuture<>();
     RunReceiver receiver = answered -> journalled.complete(node.isJournalled(Words.bytes(value)));
-    asker.execute(
-        () -> {
-          if (asRun) {
-            node.loops.router().submit(run, receiver);
-          } else {
-            node.loops.router().submit(run.request(0), new RunReceiver.One(receiver, run, 0));
-          }
-        });
+    asker.execute(() -> {
+      if (asRun) {
+        node.loops.router().submit(run, receiver);
+      } else {
+        node.loops.router().submit(run.request(0), new RunReceiver.One(receiver, run, 0));
+      }
+    });
     boolean result = journalled.get(20, TimeUnit.SECONDS);
     assertEquals(Reply.OK, run.reply(0));
     return result;

@@ -64,11 +64,10 @@ class LargeRequestTest {
 
   private static Future<?> sendLater(RawClient client, String bytes) {
     FutureTask<?> sending =
-        new FutureTask<>(
-            () -> {
-              client.send(bytes);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          client.send(bytes);
+          return true;
+        });
     Thread.startVirtualThread(sending);
     return sending;
   }

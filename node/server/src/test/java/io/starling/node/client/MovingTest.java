@@ -41,11 +41,10 @@ class MovingTest {
 
   @AutoClose
   private final TestPort port =
-      TestPort.with(
-          node ->
-              List.of(
-                  new MaintenanceNotices(node, Notifies.YES),
-                  new BlockedClients(node, node.across(), node, 1)));
+      TestPort.with(node ->
+          List.of(
+              new MaintenanceNotices(node, Notifies.YES),
+              new BlockedClients(node, node.across(), node, 1)));
 
   private final ClientMover mover = new ClientMover(0);
 

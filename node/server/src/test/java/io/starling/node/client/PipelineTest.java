@@ -71,11 +71,10 @@ class PipelineTest {
       for (int answered = 0; answered < requestCount; ) {
         port.awaitInLoop(() -> port.node.heldBackCount() > 0);
         int[] held = new int[1];
-        port.inLoop(
-            () -> {
-              held[0] = port.node.heldBackCount();
-              port.node.letGo();
-            });
+        port.inLoop(() -> {
+          held[0] = port.node.heldBackCount();
+          port.node.letGo();
+        });
         assertTrue(held[0] <= ReplyStream.WAITING_MAX, "in flight: " + held[0]);
         answered += held[0];
       }
@@ -113,12 +112,11 @@ class PipelineTest {
       client.send("STRLEN a\r\n".repeat(requestCount));
       port.awaitInLoop(() -> port.node.heldBackCount() > 0);
       int[] asked = new int[2];
-      port.inLoop(
-          () -> {
-            asked[0] = port.node.requests.size();
-            port.node.letGo();
-            asked[1] = port.node.requests.size();
-          });
+      port.inLoop(() -> {
+        asked[0] = port.node.requests.size();
+        port.node.letGo();
+        asked[1] = port.node.requests.size();
+      });
       assertEquals(asked[0], asked[1]);
       port.awaitInLoop(() -> port.node.requests.size() > asked[1]);
     }
@@ -209,10 +207,9 @@ class PipelineTest {
   /** A request that still waits would keep them all on the heap. */
   private void assertRunsHoldNoReplies() {
     List<Long> held = new ArrayList<>();
-    port.inLoop(
-        () ->
-            port.node.runs.forEach(
-                run -> held.add(run.replies().stream().filter(Objects::nonNull).count())));
+    port.inLoop(() ->
+        port.node.runs.forEach(
+            run -> held.add(run.replies().stream().filter(Objects::nonNull).count())));
     assertEquals(Set.of(0L), Set.copyOf(held));
   }
 

@@ -176,11 +176,10 @@ class PubSubIT {
       assertEquals("b 1", sender.call("pubsub shardnumsub b"));
       for (RealNode primary : List.of(first, second, first)) {
         FutureTask<Void> move =
-            new FutureTask<>(
-                () -> {
-                  primary.takeOver(SEGMENT_OF_B);
-                  return null;
-                });
+            new FutureTask<>(() -> {
+              primary.takeOver(SEGMENT_OF_B);
+              return null;
+            });
         Thread.startVirtualThread(move);
         while (!move.isDone()) {
           publishEveryKind(sender, listeners);

@@ -110,11 +110,10 @@ class ConsoleIT {
     browser.closeDialogWith("Pause balancing");
     String primary =
         first()
-            .await(
-                status ->
-                    status.nodes().stream()
-                        .map(node -> node.load().moveTotals())
-                        .allMatch(moves -> moves.paused() && moves.underWay() == 0))
+            .await(status ->
+                status.nodes().stream()
+                    .map(node -> node.load().moveTotals())
+                    .allMatch(moves -> moves.paused() && moves.underWay() == 0))
             .segments()
             .get(2)
             .primary();
@@ -258,12 +257,10 @@ class ConsoleIT {
     browser.find("[name=force]").click();
     browser.closeDialogWith("Drain node");
     first()
-        .await(
-            status ->
-                status.nodes().stream()
-                    .anyMatch(
-                        node ->
-                            node.id().equals(ids.get(2)) && node.health() == NodeHealth.DRAINED));
+        .await(status ->
+            status.nodes().stream()
+                .anyMatch(
+                    node -> node.id().equals(ids.get(2)) && node.health() == NodeHealth.DRAINED));
     writeDataThatIsSlowToCopy();
     cancelThenReopen("Undrain " + shortId(2), "api/cluster/drain");
     browser.closeDialogWith("Undrain node");

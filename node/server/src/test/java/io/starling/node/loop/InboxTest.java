@@ -121,12 +121,11 @@ class InboxTest {
 
   @Test
   void whatAStepAddsOvertakesNothingAndGetsATimeOfItsOwn() {
-    addStep(
-        now -> {
-          nowNanos = 3;
-          add(1, "GET added");
-          inbox.takeAll();
-        });
+    addStep(now -> {
+      nowNanos = 3;
+      add(1, "GET added");
+      inbox.takeAll();
+    });
     add(1, "GET waiting");
     endTurn();
     assertEquals(List.of("GET waiting at 0", "GET added at 3"), taken);
@@ -135,10 +134,9 @@ class InboxTest {
   @Test
   void aBugCostsItsStepAndNoOther() {
     RuntimeException bug = new IllegalStateException();
-    addStep(
-        now -> {
-          throw bug;
-        });
+    addStep(now -> {
+      throw bug;
+    });
     add(1, "GET a");
     endTurn();
     assertEquals(List.of(bug), bugs);

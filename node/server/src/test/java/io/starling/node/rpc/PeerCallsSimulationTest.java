@@ -80,9 +80,8 @@ class PeerCallsSimulationTest {
         after(random.nextInt(30_000), () -> nodes.set(node, new Incarnation(node)));
       }
       drain();
-      results.forEach(
-          (call, result) ->
-              assertFalse(result.status() == Status.NOT_SENT && performed.contains(call)));
+      results.forEach((call, result) ->
+          assertFalse(result.status() == Status.NOT_SENT && performed.contains(call)));
       faultRate = 0;
       delayMillisMax = 10;
       for (int i = 0; i < 20; i++) {

@@ -218,12 +218,10 @@ class ScaleAdvisorTest {
     return settledWith(
         layout
             .chars()
-            .mapToObj(
-                zone -> {
-                  long used =
-                      1000L * percent / layout.chars().filter(other -> other == zone).count();
-                  return node("" + zone, 1, 0, 100_000, used, NodeLifecycle.STAYS);
-                })
+            .mapToObj(zone -> {
+              long used = 1000L * percent / layout.chars().filter(other -> other == zone).count();
+              return node("" + zone, 1, 0, 100_000, used, NodeLifecycle.STAYS);
+            })
             .toArray(NodeReport[]::new));
   }
 

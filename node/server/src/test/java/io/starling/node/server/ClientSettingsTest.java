@@ -68,11 +68,9 @@ class ClientSettingsTest {
             // The pub/sub service supplies this row; see PubSubIT.
             .filter(setting -> setting != Setting.NOTIFY_KEYSPACE_EVENTS)
             // The move throttle supplies these; see MovePaceIT.
-            .filter(
-                setting ->
-                    !List.of(
-                            Setting.MOVE_BANDWIDTH, Setting.MOVE_BANDWIDTH_MIN, Setting.REPAIR_GOAL)
-                        .contains(setting))
+            .filter(setting ->
+                !List.of(Setting.MOVE_BANDWIDTH, Setting.MOVE_BANDWIDTH_MIN, Setting.REPAIR_GOAL)
+                    .contains(setting))
             .filter(setting -> !told.contains(setting.settingName()))
             .toList());
   }

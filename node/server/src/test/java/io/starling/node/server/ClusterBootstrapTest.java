@@ -121,12 +121,11 @@ class ClusterBootstrapTest {
             peerPorts.get(index).toString(),
             Setting.ADMIN_PORT,
             adminPorts.get(index).toString());
-    return starters.submit(
-        () -> {
-          RealNode node = RealNode.found(data.resolve(directory), flags);
-          started.add(node);
-          return node;
-        });
+    return starters.submit(() -> {
+      RealNode node = RealNode.found(data.resolve(directory), flags);
+      started.add(node);
+      return node;
+    });
   }
 
   private String get(String path) throws IOException, InterruptedException {

@@ -81,9 +81,8 @@ class MaintenanceIT {
       assertRefused(client, "maintenance-add", window(id, -2), "already ended");
       assertRefused(client, "event-add", window(id, 0), "maintenance-add");
       client.act("maintenance-add", window(id, 0), null);
-      node.await(
-          status ->
-              status.maintenance().stream().anyMatch(each -> each.detail().contains("majority")));
+      node.await(status ->
+          status.maintenance().stream().anyMatch(each -> each.detail().contains("majority")));
       assertEquals(
           id, EventsReport.read(client.act("events", Map.of(), null)).events().getFirst().node());
     }

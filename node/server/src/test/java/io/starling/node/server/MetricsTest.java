@@ -77,13 +77,12 @@ class MetricsTest {
   void tellsHowManyCommandsANodeServesASecond() throws Exception {
     try (Jedis client = shared.client()) {
       shared.awaitReady(1);
-      shared.await(
-          report -> {
-            for (int i = 0; i < 100; i++) {
-              client.set("k", "v");
-            }
-            return report.nodes().get(0).operationsPerSecond() > 1;
-          });
+      shared.await(report -> {
+        for (int i = 0; i < 100; i++) {
+          client.set("k", "v");
+        }
+        return report.nodes().get(0).operationsPerSecond() > 1;
+      });
       assertTrue(client.info("stats").contains("instantaneous_ops_per_sec:"));
     }
   }
@@ -120,13 +119,12 @@ class MetricsTest {
         Jedis client = node.client()) {
       node.await(StatusReport::ready);
       StatusReport report =
-          node.await(
-              now -> {
-                client.eval("for i = 1, 20000 do redis.call('get', KEYS[1]) end", 1, "k");
-                return now.nodes().get(0).load().heaviest().stream()
-                        .anyMatch(each -> each.commandsPerSecond() > 0)
-                    && now.nodes().get(0).operationsPerSecond() > 0;
-              });
+          node.await(now -> {
+            client.eval("for i = 1, 20000 do redis.call('get', KEYS[1]) end", 1, "k");
+            return now.nodes().get(0).load().heaviest().stream()
+                    .anyMatch(each -> each.commandsPerSecond() > 0)
+                && now.nodes().get(0).operationsPerSecond() > 0;
+          });
       LoadReport load = report.nodes().get(0).load();
       LoadReport.HeavyReport segment = load.heaviest().get(0);
       assertTrue(segment.cpu() / segment.commandsPerSecond() > 500e-6, "" + segment);
@@ -151,12 +149,11 @@ class MetricsTest {
               "/metrics",
               text ->
                   Stream.of("risk", "cpu_cores", "errors_total", "latency_seconds_count")
-                      .allMatch(
-                          name ->
-                              text.lines()
-                                      .filter(line -> line.startsWith("starling_segment_" + name))
-                                      .count()
-                                  == 2));
+                      .allMatch(name ->
+                          text.lines()
+                                  .filter(line -> line.startsWith("starling_segment_" + name))
+                                  .count()
+                              == 2));
       assertEquals(1, sample(page, "starling_segment_errors_total{segment=\"1\"}"));
       assertEquals(0, sample(page, "starling_segment_errors_total{segment=\"3\"}"));
       assertEquals(2, sample(page, "starling_segment_latency_seconds_count{segment=\"1\"}"));
@@ -170,10 +167,9 @@ class MetricsTest {
   void theReferenceListsExactlyTheMetricsAndTheirTypes() throws Exception {
     List<String> documented =
         Document.read(Path.of("docs/reference/metrics.md")).rows("Metric").stream()
-            .flatMap(
-                row ->
-                    Arrays.stream(row.get(0).split(", "))
-                        .map(name -> "# TYPE " + name + " " + row.get(1)))
+            .flatMap(row ->
+                Arrays.stream(row.get(0).split(", "))
+                    .map(name -> "# TYPE " + name + " " + row.get(1)))
             .sorted()
             .toList();
     List<String> exported =

@@ -122,22 +122,22 @@ class NewerClientsIT {
       quoteCharacter = '~',
       textBlock =
           """
-      flushall;mset a 1 b 2 c 3;scan 0 count 1000 | \\[0, \\[., ., .]]
-      multi;script load return(7);evalsha bc70ae583496ef68242126e5f723b4224435af02 0;exec | .*, 7]
-      eval return(redis.call('pubsub','numsub','c')) 0 | \\[c, 0]
-      eval_ro return(server.call('info','server')) 0 | (?s).*redis_version:7.4.*
-      eval return{redis.call('blpop','none',0),redis.call('wait',1,0)} 0 | \\[, 0]
-      eval return(function(a,...)return('...)'..arg.n..arg[2])end)(1,2,3) 0 | ...\\)23
-      multi;get a;get b;hsetex across ex 100 fields 1 f v;exec | .*, 1]
-          set k 1;object idletime k | \\d
-      set k 1;waitaof 1 1 0 | \\[1, 1]
-      save | OK
-      module list | \\[]
-      client help | .*TRACKING.*
-      memory stats | .*peak.allocated.*
-      command docs get | .*arguments, \\[\\[name, key, type, key, key_spec_index, 0]].*
-      command docs | .*zunionstore.*
-      """)
+          flushall;mset a 1 b 2 c 3;scan 0 count 1000 | \\[0, \\[., ., .]]
+          multi;script load return(7);evalsha bc70ae583496ef68242126e5f723b4224435af02 0;exec | .*, 7]
+          eval return(redis.call('pubsub','numsub','c')) 0 | \\[c, 0]
+          eval_ro return(server.call('info','server')) 0 | (?s).*redis_version:7.4.*
+          eval return{redis.call('blpop','none',0),redis.call('wait',1,0)} 0 | \\[, 0]
+          eval return(function(a,...)return('...)'..arg.n..arg[2])end)(1,2,3) 0 | ...\\)23
+          multi;get a;get b;hsetex across ex 100 fields 1 f v;exec | .*, 1]
+              set k 1;object idletime k | \\d
+          set k 1;waitaof 1 1 0 | \\[1, 1]
+          save | OK
+          module list | \\[]
+          client help | .*TRACKING.*
+          memory stats | .*peak.allocated.*
+          command docs get | .*arguments, \\[\\[name, key, type, key, key_spec_index, 0]].*
+          command docs | .*zunionstore.*
+          """)
   void answers(String commands, String pattern) throws IOException {
     try (Client client = new Client(0)) {
       String reply = client.call(commands);
@@ -197,10 +197,8 @@ class NewerClientsIT {
 
     boolean isInvalid(String key) {
       return invalidated.stream()
-          .anyMatch(
-              keys ->
-                  keys.type() == '_'
-                      || keys.items().stream().anyMatch(it -> it.text().equals(key)));
+          .anyMatch(keys ->
+              keys.type() == '_' || keys.items().stream().anyMatch(it -> it.text().equals(key)));
     }
 
     void awaitInvalidation(String key) throws IOException {

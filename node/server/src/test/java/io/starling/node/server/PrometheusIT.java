@@ -91,13 +91,13 @@ class PrometheusIT {
 
   private static String tlsJob(RealNode node, String authority) {
     return """
-        - job_name: starling-tls
-          tls_config: {ca_file: '%2$s'}
-          http_sd_configs:
-            - url: https://%1$s/api/targets
-              refresh_interval: 1s
-              tls_config: {ca_file: '%2$s'}
-      """
+      - job_name: starling-tls
+        tls_config: {ca_file: '%2$s'}
+        http_sd_configs:
+          - url: https://%1$s/api/targets
+            refresh_interval: 1s
+            tls_config: {ca_file: '%2$s'}
+    """
         .formatted(node.admin(), authority);
   }
 
@@ -146,12 +146,11 @@ class PrometheusIT {
       }
     }
     return queries.stream()
-        .map(
-            query ->
-                query
-                    .replace("$job", "starling")
-                    .replace("$instance", ".*")
-                    .replace("$__rate_interval", "5m"))
+        .map(query ->
+            query
+                .replace("$job", "starling")
+                .replace("$instance", ".*")
+                .replace("$__rate_interval", "5m"))
         .toList();
   }
 

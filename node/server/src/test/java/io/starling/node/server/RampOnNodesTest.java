@@ -91,11 +91,10 @@ class RampOnNodesTest {
   private static List<String> keysOf(SegmentReport segment) {
     return IntStream.range(0, 1_000)
         .mapToObj(number -> "key-" + number)
-        .filter(
-            key -> {
-              int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
-              return segment.firstSlot() <= slot && slot <= segment.lastSlot();
-            })
+        .filter(key -> {
+          int slot = HashSlot.of(key.getBytes(StandardCharsets.UTF_8));
+          return segment.firstSlot() <= slot && slot <= segment.lastSlot();
+        })
         .limit(KEYS)
         .toList();
   }

@@ -205,13 +205,12 @@ public final class RealNode implements AutoCloseable {
 
   /** Waits until this node can answer for every key, and sees so many nodes. */
   public StatusReport awaitReady(int nodes) throws InterruptedException {
-    return await(
-        report ->
-            report.ready()
-                && report.nodes().size() == nodes
-                && report.totals().withoutPrimary() == 0
-                && report.totals().unverified() == 0
-                && report.totals().underReplicated() == 0);
+    return await(report ->
+        report.ready()
+            && report.nodes().size() == nodes
+            && report.totals().withoutPrimary() == 0
+            && report.totals().unverified() == 0
+            && report.totals().underReplicated() == 0);
   }
 
   /** Waits until it stops by itself; false if it failed. */

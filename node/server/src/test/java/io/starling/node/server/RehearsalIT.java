@@ -84,11 +84,10 @@ class RehearsalIT {
   void scratchNodesPassRolesUnderLoadRefuseStrangersAndLeaveNoThread() throws Exception {
     ThreadGroup group = new ThreadGroup("nodes");
     FutureTask<Void> run =
-        new FutureTask<>(
-            () -> {
-              passRoles();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          passRoles();
+          return null;
+        });
     Thread.ofPlatform().group(group).start(run);
     run.get();
     // Libraries keep some threads for the whole process.

@@ -130,11 +130,10 @@ class RunsOnNodesTest {
     }
     templates.addAll(List.of("AUTH default x", "HELLO 2"));
     return templates.stream()
-        .map(
-            line ->
-                Stream.of(line.split(" ", -1))
-                    .map(word -> filled(word, random))
-                    .collect(Collectors.joining(" ")))
+        .map(line ->
+            Stream.of(line.split(" ", -1))
+                .map(word -> filled(word, random))
+                .collect(Collectors.joining(" ")))
         .toList();
   }
 

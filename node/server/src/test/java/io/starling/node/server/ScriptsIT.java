@@ -190,10 +190,8 @@ class ScriptsIT {
     assertEquals(
         1,
         sum(
-            onEveryNode(
-                node ->
-                    SafeEncoder.encodeObject(node.sendCommand(Protocol.Command.ACL, "log"))
-                        .toString()),
+            onEveryNode(node ->
+                SafeEncoder.encodeObject(node.sendCommand(Protocol.Command.ACL, "log")).toString()),
             "count, "));
     assertEquals(1, client.waitReplicas(1, 0));
   }
@@ -217,16 +215,16 @@ class ScriptsIT {
     TAGS.forEach(tag -> client.set(tag + "scanned", ""));
     String script =
         """
-    redis.call('rename', '{a}scanned', '{b}new-scanned')
-    local cursor, count = '0', 0
-    repeat
-      local step = redis.call('scan', cursor, 'match', '*scanned', 'count', 1)
-      cursor = step[1]
-      for _, key in ipairs(step[2]) do count = count + redis.call('del', key) end
-    until cursor == '0'
-    redis.call('set', 'any', 1)
-    return {count, redis.call('exists', redis.call('randomkey'))}
-    """;
+        redis.call('rename', '{a}scanned', '{b}new-scanned')
+        local cursor, count = '0', 0
+        repeat
+          local step = redis.call('scan', cursor, 'match', '*scanned', 'count', 1)
+          cursor = step[1]
+          for _, key in ipairs(step[2]) do count = count + redis.call('del', key) end
+        until cursor == '0'
+        redis.call('set', 'any', 1)
+        return {count, redis.call('exists', redis.call('randomkey'))}
+        """;
     assertEquals(List.of(4L, 1L), client.eval(script));
   }
 

@@ -114,12 +114,10 @@ class SnapshotIT {
                     data.resolve("dump.rdb").toString())
                 .start();
         assertEquals(0, cli.waitFor());
-        checkInRedis(
-            redis -> {
-              List<String> balances = redis.mget(redis.keys("a*").toArray(String[]::new));
-              assertEquals(
-                  0, balances.stream().mapToLong(Long::parseLong).sum(), balances::toString);
-            });
+        checkInRedis(redis -> {
+          List<String> balances = redis.mget(redis.keys("a*").toArray(String[]::new));
+          assertEquals(0, balances.stream().mapToLong(Long::parseLong).sum(), balances::toString);
+        });
       }
     } finally {
       running.set(false);
@@ -146,12 +144,11 @@ class SnapshotIT {
           rest.substring(0, rest.length() - transfer.mark().length()),
           ISO_8859_1);
     }
-    checkInRedis(
-        redis -> {
-          for (int i = 0; i < BALLAST_KEYS; i++) {
-            assertEquals(BALLAST.length(), redis.strlen("ballast" + i));
-          }
-        });
+    checkInRedis(redis -> {
+      for (int i = 0; i < BALLAST_KEYS; i++) {
+        assertEquals(BALLAST.length(), redis.strlen("ballast" + i));
+      }
+    });
   }
 
   private static void abandonedTransfersAreFreed(RealNode node) throws Exception {

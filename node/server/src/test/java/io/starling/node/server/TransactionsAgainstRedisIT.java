@@ -70,9 +70,8 @@ class TransactionsAgainstRedisIT {
       String line =
           Pattern.compile("[KD]")
               .matcher(templates.get(random.nextInt(templates.size())))
-              .replaceAll(
-                  found ->
-                      found.group().equals("K") ? "k" + random.nextInt(3) : "" + random.nextInt(2));
+              .replaceAll(found ->
+                  found.group().equals("K") ? "k" + random.nextInt(3) : "" + random.nextInt(2));
       log.add(who + ": " + line);
       twin.compare(
           line,

@@ -55,11 +55,10 @@ class SavedSettingsTest {
     assertEquals(
         List.of(true, true, false, false),
         Stream.of(SECRET, BOM + SECRET, BOM, "")
-            .map(
-                each ->
-                    credentials.accept(
-                        "default".getBytes(StandardCharsets.UTF_8),
-                        each.getBytes(StandardCharsets.UTF_8)))
+            .map(each ->
+                credentials.accept(
+                    "default".getBytes(StandardCharsets.UTF_8),
+                    each.getBytes(StandardCharsets.UTF_8)))
             .toList());
   }
 

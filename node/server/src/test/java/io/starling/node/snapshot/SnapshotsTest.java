@@ -228,15 +228,14 @@ class SnapshotsTest {
 
           @Override
           public void send(NodeId to, SnapshotMessage message) {
-            events.add(
-                () -> {
-                  if (random.nextDouble() >= loss) {
-                    (to.equals(SOURCE) ? source : exporter).receive(id, message);
-                    if (random.nextDouble() < loss) {
-                      send(to, message);
-                    }
-                  }
-                });
+            events.add(() -> {
+              if (random.nextDouble() >= loss) {
+                (to.equals(SOURCE) ? source : exporter).receive(id, message);
+                if (random.nextDouble() < loss) {
+                  send(to, message);
+                }
+              }
+            });
           }
         };
     return new Snapshots(
@@ -251,12 +250,11 @@ class SnapshotsTest {
   private ClusterSnapshot take(long id) {
     return exporter.take(
         id,
-        cutting(
-            listener -> {
-              SegmentCut cut = new SegmentCut(0, copy, millis);
-              source.begin(id, cut, events::add);
-              listener.finished(Reply.array(source.begin(id, cut, events::add)), List.of());
-            }),
+        cutting(listener -> {
+          SegmentCut cut = new SegmentCut(0, copy, millis);
+          source.begin(id, cut, events::add);
+          listener.finished(Reply.array(source.begin(id, cut, events::add)), List.of());
+        }),
         () -> {});
   }
 
@@ -293,14 +291,13 @@ class SnapshotsTest {
   private byte[] read(ClusterSnapshot snapshot, Runnable beforeEachEvent)
       throws InterruptedException, ExecutionException {
     FutureTask<byte[]> reading =
-        new FutureTask<>(
-            () -> {
-              ByteArrayOutputStream out = new ByteArrayOutputStream();
-              try (snapshot) {
-                snapshot.writeTo(out);
-              }
-              return out.toByteArray();
-            });
+        new FutureTask<>(() -> {
+          ByteArrayOutputStream out = new ByteArrayOutputStream();
+          try (snapshot) {
+            snapshot.writeTo(out);
+          }
+          return out.toByteArray();
+        });
     Thread.ofPlatform().daemon().start(reading);
     while (!reading.isDone() || !events.isEmpty()) {
       Runnable event = events.poll(10, TimeUnit.MILLISECONDS);

@@ -106,22 +106,20 @@ final class WireSamples {
                 Arbitraries.longs(),
                 Arbitraries.of(true, false),
                 epochs())
-            .flatAs(
-                (segment, epoch, base, suspect, floor, root, lost, former) ->
-                    Arbitraries.of(Completeness.class)
-                        .map(
-                            state ->
-                                new CopySummary(
-                                    segment,
-                                    epoch,
-                                    base,
-                                    suspect,
-                                    floor,
-                                    root,
-                                    lost,
-                                    former,
-                                    state,
-                                    new Version(floor.sequence(), floor.epoch())))),
+            .flatAs((segment, epoch, base, suspect, floor, root, lost, former) ->
+                Arbitraries.of(Completeness.class)
+                    .map(state ->
+                        new CopySummary(
+                            segment,
+                            epoch,
+                            base,
+                            suspect,
+                            floor,
+                            root,
+                            lost,
+                            former,
+                            state,
+                            new Version(floor.sequence(), floor.epoch())))),
         Combinators.combine(segments(), epochs(), syncMessages()).as(Sync::new),
         Combinators.combine(segments(), epochs(), epochs()).as(Barrier::new),
         Combinators.combine(segments(), epochs(), epochs()).as(BarrierReached::new),
@@ -170,26 +168,18 @@ final class WireSamples {
         Combinators.combine(Arbitraries.longs(), lists, Arbitraries.longs()).as(LeaseRenewal::new),
         Arbitraries.longs().map(ListUnknown::new),
         readLeaseMessages(),
-        loopCounts.flatMap(
-            loopCount ->
-                Combinators.combine(
-                        Arbitraries.longs(),
-                        Arbitraries.integers().between(0, loopCount - 1),
-                        segments().list().ofMaxSize(300),
-                        Arbitraries.of(Shortage.values()).injectNull(0.5),
-                        Arbitraries.of(
-                            Headroom.UNLIMITED, new Headroom(0, 0), new Headroom(1, 1L << 40)),
-                        Arbitraries.of(true, false))
-                    .as(
-                        (nonce, loop, refused, shortage, headroom, clientsWait) ->
-                            new LeaseAnswer(
-                                nonce,
-                                loop,
-                                loopCount,
-                                refused,
-                                shortage,
-                                headroom,
-                                clientsWait))));
+        loopCounts.flatMap(loopCount ->
+            Combinators.combine(
+                    Arbitraries.longs(),
+                    Arbitraries.integers().between(0, loopCount - 1),
+                    segments().list().ofMaxSize(300),
+                    Arbitraries.of(Shortage.values()).injectNull(0.5),
+                    Arbitraries.of(
+                        Headroom.UNLIMITED, new Headroom(0, 0), new Headroom(1, 1L << 40)),
+                    Arbitraries.of(true, false))
+                .as((nonce, loop, refused, shortage, headroom, clientsWait) ->
+                    new LeaseAnswer(
+                        nonce, loop, loopCount, refused, shortage, headroom, clientsWait))));
   }
 
   private static Arbitrary<ReadLeaseMessage> readLeaseMessages() {

@@ -46,12 +46,11 @@ final class Copying {
   void run() {
     source
         .loop()
-        .execute(
-            () -> {
-              for (int i = 0; i < Math.min(load.atOnce(), load.segments()); i++) {
-                beginNext();
-              }
-            });
+        .execute(() -> {
+          for (int i = 0; i < Math.min(load.atOnce(), load.segments()); i++) {
+            beginNext();
+          }
+        });
     done.join();
   }
 

@@ -68,13 +68,12 @@ final class Side implements AutoCloseable {
   /** Puts a message on the wire and takes it off there, as two nodes do; bytes on the wire. */
   int receive(int segment, SyncMessage message, SyncReceiver receiver) {
     byte[] bytes = ReplicaCodec.toProto(new Sync(segment, EPOCH, message)).toByteArray();
-    loop.execute(
-        () -> {
-          ReplicaMessage arrived = ReplicaCodec.decode(ByteBuffer.wrap(bytes));
-          if (arrived instanceof Sync sync) {
-            receiver.received(sync.segment(), sync.step());
-          }
-        });
+    loop.execute(() -> {
+      ReplicaMessage arrived = ReplicaCodec.decode(ByteBuffer.wrap(bytes));
+      if (arrived instanceof Sync sync) {
+        receiver.received(sync.segment(), sync.step());
+      }
+    });
     return bytes.length;
   }
 

@@ -58,9 +58,8 @@ record ClusterFailures(int system, int nodes, List<Failure> failures) {
     }
     failures.values().forEach(each -> each.sort(Comparator.comparingLong(Failure::epochSecond)));
     List<ClusterFailures> clusters = new ArrayList<>();
-    failures.forEach(
-        (number, ofCluster) ->
-            clusters.add(new ClusterFailures(number, sizes.getOrDefault(number, 0), ofCluster)));
+    failures.forEach((number, ofCluster) ->
+        clusters.add(new ClusterFailures(number, sizes.getOrDefault(number, 0), ofCluster)));
     return clusters;
   }
 

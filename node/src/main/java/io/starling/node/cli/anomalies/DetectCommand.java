@@ -144,12 +144,10 @@ public final class DetectCommand implements Callable<Integer> {
   private static List<Scored> score(RecordedSeries series) {
     SeriesDetector detector = new SeriesDetector();
     return series.samples().stream()
-        .map(
-            sample -> {
-              double score = detector.score(sample.epochSecond(), sample.value());
-              return new Scored(
-                  sample.time(), sample.value(), score, score >= SeriesDetector.ALARM);
-            })
+        .map(sample -> {
+          double score = detector.score(sample.epochSecond(), sample.value());
+          return new Scored(sample.time(), sample.value(), score, score >= SeriesDetector.ALARM);
+        })
         .toList();
   }
 }

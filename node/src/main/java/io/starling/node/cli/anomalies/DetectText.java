@@ -25,12 +25,11 @@ final class DetectText {
       return count;
     }
     TextTable table = new TextTable("<time", ">value", ">score");
-    alarms.forEach(
-        each ->
-            table.row(
-                each.time(),
-                String.format(Locale.ROOT, "%.6g", each.value()),
-                String.format(Locale.ROOT, "%.2f", each.score())));
+    alarms.forEach(each ->
+        table.row(
+            each.time(),
+            String.format(Locale.ROOT, "%.6g", each.value()),
+            String.format(Locale.ROOT, "%.2f", each.score())));
     return count + table;
   }
 }

@@ -69,12 +69,9 @@ public record RecordedSeries(String name, List<Sample> samples) {
         series.name(),
         IntStream.range(0, series.values().length)
             .filter(i -> !Double.isNaN(series.values()[i]))
-            .mapToObj(
-                i ->
-                    new Sample(
-                        series.time(i).toString(),
-                        series.time(i).toEpochMilli(),
-                        series.values()[i]))
+            .mapToObj(i ->
+                new Sample(
+                    series.time(i).toString(), series.time(i).toEpochMilli(), series.values()[i]))
             .toList());
   }
 

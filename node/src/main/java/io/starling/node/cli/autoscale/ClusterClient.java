@@ -92,10 +92,8 @@ final class ClusterClient {
             Stream.concat(first.answers().stream(), onAll(discovered, this::ask).answers().stream())
                 .filter(this::isOwn)
                 .toList())
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "no node has scaling advice: they are starting, or need an upgrade"));
+        .orElseThrow(() ->
+            new IOException("no node has scaling advice: they are starting, or need an upgrade"));
   }
 
   private boolean isOwn(NodeAnswer answer) {

@@ -56,10 +56,9 @@ final class PeakStep {
     Utilisation peak = measureSale();
     cluster
         .trendingKey()
-        .ifPresent(
-            key ->
-                narrator.say(
-                    "Trending key: %s, %.0f reads/s.".formatted(key.key(), key.readsPerSecond())));
+        .ifPresent(key ->
+            narrator.say(
+                "Trending key: %s, %.0f reads/s.".formatted(key.key(), key.readsPerSecond())));
     shoppers.setTraffic(Traffic.NORMAL);
     narrator.report(PeakChecks.absorbed(normal, peak));
   }

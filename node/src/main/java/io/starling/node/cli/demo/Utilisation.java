@@ -10,10 +10,9 @@ record Utilisation(List<Double> byNode) {
   static Utilisation meanOf(List<Utilisation> samples) {
     return new Utilisation(
         IntStream.range(0, samples.getFirst().byNode.size())
-            .mapToObj(
-                node ->
-                    samples.stream()
-                        .collect(Collectors.averagingDouble(sample -> sample.byNode.get(node))))
+            .mapToObj(node ->
+                samples.stream()
+                    .collect(Collectors.averagingDouble(sample -> sample.byNode.get(node))))
             .toList());
   }
 

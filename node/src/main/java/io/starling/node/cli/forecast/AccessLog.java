@@ -83,34 +83,29 @@ public final class AccessLog {
   private int findKey(List<Integer> free) {
     return first(free, i -> table.name(i).equalsIgnoreCase("key"))
         .or(() -> first(free, i -> ColumnName.KEY.matches(table.name(i))))
-        .or(
-            () ->
-                first(
-                    free,
-                    i ->
-                        table.kind(i) == CellKind.TEXT
-                            && (!table.header().isEmpty() || !times.covers(0))))
-        .or(
-            () ->
-                first(
-                    free,
-                    i ->
-                        table.kind(i) != CellKind.MISSING
-                            && !ColumnName.COUNT.matches(table.name(i))))
+        .or(() ->
+            first(
+                free,
+                i ->
+                    table.kind(i) == CellKind.TEXT
+                        && (!table.header().isEmpty() || !times.covers(0))))
+        .or(() ->
+            first(
+                free,
+                i -> table.kind(i) != CellKind.MISSING && !ColumnName.COUNT.matches(table.name(i))))
         .orElse(Columns.NONE);
   }
 
   /** Without a column of counts, the one beyond the last: single rows may still have a count. */
   private int findCount(List<Integer> free) {
     return first(free, i -> ColumnName.COUNT.matches(table.name(i)))
-        .or(
-            () ->
-                first(
-                    free,
-                    i ->
-                        table.header().isEmpty()
-                            ? table.kind(i) != CellKind.MISSING
-                            : free.size() == 1 && table.kind(i) == CellKind.NUMBER))
+        .or(() ->
+            first(
+                free,
+                i ->
+                    table.header().isEmpty()
+                        ? table.kind(i) != CellKind.MISSING
+                        : free.size() == 1 && table.kind(i) == CellKind.NUMBER))
         .orElse(table.header().isEmpty() && !free.isEmpty() ? free.getFirst() : table.width());
   }
 

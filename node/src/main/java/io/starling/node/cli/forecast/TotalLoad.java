@@ -55,10 +55,9 @@ public final class TotalLoad {
     }
     this.stepMillis =
         SamplingGrid.of(samples.keySet().stream().mapToLong(Long::longValue).toArray())
-            .orElseThrow(
-                () ->
-                    table.error(
-                        "there are no keys, and a total load needs two or more evenly spaced samples"))
+            .orElseThrow(() ->
+                table.error(
+                    "there are no keys, and a total load needs two or more evenly spaced samples"))
             .stepMillis();
     this.perMillis = measure == Measure.RATE ? 1000 : stepMillis;
     table.warn(

@@ -63,10 +63,9 @@ public final class LayoutCommand implements Callable<Integer> {
     TextTable groups = new TextTable("<PREFIX", ">SEGMENT", "<STATE", "<REASON");
     report
         .groups()
-        .forEach(
-            group ->
-                groups.row(
-                    group.prefix(), Integer.toString(group.home()), group.state(), group.reason()));
+        .forEach(group ->
+            groups.row(
+                group.prefix(), Integer.toString(group.home()), group.state(), group.reason()));
     return "Layout version "
         + report.version()
         + ", segments: "
@@ -78,13 +77,12 @@ public final class LayoutCommand implements Callable<Integer> {
         + section(
             "Latest changes",
             report.events().stream()
-                .map(
-                    event ->
-                        Instant.ofEpochSecond(event.atMillis() / 1000)
-                            + " "
-                            + event.what()
-                            + ". "
-                            + event.reason()));
+                .map(event ->
+                    Instant.ofEpochSecond(event.atMillis() / 1000)
+                        + " "
+                        + event.what()
+                        + ". "
+                        + event.reason()));
   }
 
   private static String section(String title, Stream<String> lines) {

@@ -91,14 +91,13 @@ public final class ForgetCommand implements Callable<Integer> {
       left = left(cluster, id);
     }
     out.println(
-        left.map(
-                each ->
-                    String.format(
-                        Locale.ROOT,
-                        "%s is still a member of %d segments. Replacing it needs a node that has no"
-                            + " copy%nof them: start one, or wait.",
-                        StatusText.shortened(id),
-                        each.copies()))
+        left.map(each ->
+                String.format(
+                    Locale.ROOT,
+                    "%s is still a member of %d segments. Replacing it needs a node that has no"
+                        + " copy%nof them: start one, or wait.",
+                    StatusText.shortened(id),
+                    each.copies()))
             .orElse(
                 StatusText.shortened(id)
                     + " is forgotten: it is no longer a member of any segment"));

@@ -61,9 +61,8 @@ public final class OneCluster {
     return status.segments().stream()
         .filter(each -> each.segment() == segment)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailedException("there is no segment " + segment + " in this cluster"));
+        .orElseThrow(() ->
+            new CommandFailedException("there is no segment " + segment + " in this cluster"));
   }
 
   /** The only running node whose id starts with the prefix. */

@@ -133,12 +133,11 @@ public final class PlanCommand implements Callable<Integer> {
   private static PlanValidator validator() throws CommandFailedException {
     return ServiceLoader.load(PlanValidator.class)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailedException(
-                    "plan --validate needs the simulator, which the server jar does not contain. Run it"
-                        + " with the full jar, chaos/target/starling.jar, or with ./starling. The nodes can"
-                        + " keep running the server jar."));
+        .orElseThrow(() ->
+            new CommandFailedException(
+                "plan --validate needs the simulator, which the server jar does not contain. Run it"
+                    + " with the full jar, chaos/target/starling.jar, or with ./starling. The nodes can"
+                    + " keep running the server jar."));
   }
 
   private void print(String text) {

@@ -40,9 +40,8 @@ final class WholeStatus {
         .with(
             nodes,
             seen.segments().stream()
-                .map(
-                    each ->
-                        each.withLearners(learners.getOrDefault(each.segment(), each.learners())))
+                .map(each ->
+                    each.withLearners(learners.getOrDefault(each.segment(), each.learners())))
                 .toList());
   }
 

@@ -187,11 +187,10 @@ final class BenchCommand implements Callable<Integer> {
       }
       bench.warmUp(Duration.ofSeconds(warmUpSeconds));
       BenchResult result =
-          bench.run(
-              (second, totals) -> {
-                err.println(BenchText.progress(second, totals));
-                err.flush();
-              });
+          bench.run((second, totals) -> {
+            err.println(BenchText.progress(second, totals));
+            err.flush();
+          });
       PrintWriter out = spec.commandLine().getOut();
       out.print(json.isSet() ? BenchText.json(result) : "\n" + BenchText.table(result));
       out.flush();

@@ -146,11 +146,9 @@ public final class ForecastCommand implements Callable<Integer> {
       Forecast forecast =
           forecaster
               .forecast(horizon, level)
-              .plus(
-                  step ->
-                      rates.meanCommands(
-                          load.stepStartMillis(load.samples().length + step - 1),
-                          load.stepMillis()));
+              .plus(step ->
+                  rates.meanCommands(
+                      load.stepStartMillis(load.samples().length + step - 1), load.stepMillis()));
       all.add(new SeriesForecast(load, forecast));
     }
     if (plot != null) {
@@ -231,15 +229,12 @@ public final class ForecastCommand implements Callable<Integer> {
     return Models.all().stream()
         .filter(each -> each.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                wrong(
-                    "--model: unknown model '%s'. Available: %s"
-                        .formatted(
-                            name,
-                            Models.all().stream()
-                                .map(Model::name)
-                                .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            wrong(
+                "--model: unknown model '%s'. Available: %s"
+                    .formatted(
+                        name,
+                        Models.all().stream().map(Model::name).collect(Collectors.joining(", ")))));
   }
 
   private ParameterException wrong(String message) {

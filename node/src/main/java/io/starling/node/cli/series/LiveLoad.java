@@ -55,13 +55,12 @@ final class LiveLoad {
   /** What the network that its primary trains has to say in the forecasts of that node. */
   static String network(HistoryReport report) {
     return report.network().stream()
-        .map(
-            each ->
-                String.format(
-                    Locale.ROOT,
-                    "%.1f %% %d min ahead",
-                    100 * each.share(),
-                    Duration.ofSeconds(each.aheadSeconds()).toMinutes()))
+        .map(each ->
+            String.format(
+                Locale.ROOT,
+                "%.1f %% %d min ahead",
+                100 * each.share(),
+                Duration.ofSeconds(each.aheadSeconds()).toMinutes()))
         .collect(
             Collectors.joining(
                 ", ", "Weight of the neural network in the node's own forecasts: ", ".\n"));

@@ -101,10 +101,9 @@ final class Segments {
     }
     long[] times =
         filled()
-            .flatMapToLong(
-                samples ->
-                    Arrays.stream(
-                        samples.times, 0, Math.min(samples.count, GRID_SAMPLES / segments.length)))
+            .flatMapToLong(samples ->
+                Arrays.stream(
+                    samples.times, 0, Math.min(samples.count, GRID_SAMPLES / segments.length)))
             .sorted()
             .distinct()
             .toArray();

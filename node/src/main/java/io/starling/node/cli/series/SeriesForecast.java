@@ -38,14 +38,13 @@ record SeriesForecast(Load load, Forecast forecast) {
   String table() {
     TextTable table = new TextTable(">ahead", "<time", ">mean", ">lower", ">upper");
     steps()
-        .forEach(
-            i ->
-                table.row(
-                    "+" + i,
-                    time(i),
-                    number(forecast.mean(i)),
-                    number(forecast.lower(i)),
-                    number(forecast.upper(i))));
+        .forEach(i ->
+            table.row(
+                "+" + i,
+                time(i),
+                number(forecast.mean(i)),
+                number(forecast.lower(i)),
+                number(forecast.upper(i))));
     return table.toString();
   }
 

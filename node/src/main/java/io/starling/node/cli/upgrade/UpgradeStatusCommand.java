@@ -68,12 +68,9 @@ final class UpgradeStatusCommand implements Callable<Integer> {
     TextTable table = new TextTable("<NODE", ">LEVEL", ">SUPPORTS");
     report
         .nodes()
-        .forEach(
-            node ->
-                table.row(
-                    NodeId.parse(node.id()).toString(),
-                    level(node.level()),
-                    level(node.supported())));
+        .forEach(node ->
+            table.row(
+                NodeId.parse(node.id()).toString(), level(node.level()), level(node.supported())));
     return table;
   }
 

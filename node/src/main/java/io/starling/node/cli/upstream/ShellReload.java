@@ -12,10 +12,9 @@ record ShellReload(String command, Duration timeout) implements UpstreamFile.Rel
     int code =
         new ShellCommand(command, timeout)
             .run(Map.of())
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "the reload command timed out after " + timeout.toSeconds() + " s"));
+            .orElseThrow(() ->
+                new IOException(
+                    "the reload command timed out after " + timeout.toSeconds() + " s"));
     if (code != 0) {
       throw new IOException("the reload command failed with exit code " + code);
     }

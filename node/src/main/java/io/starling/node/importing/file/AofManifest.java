@@ -111,16 +111,15 @@ record AofManifest(Path path, List<Path> files, boolean hasBase, List<Path> hist
   private static String unescape(String quoted) {
     return ESCAPE
         .matcher(quoted)
-        .replaceAll(
-            escape -> {
-              String code = escape.group(1);
-              int control = "nrtab".indexOf(code);
-              char meant =
-                  code.length() > 1
-                      ? (char) Integer.parseInt(code.substring(1), 16)
-                      : control < 0 ? code.charAt(0) : "\n\r\t\7\b".charAt(control);
-              return Matcher.quoteReplacement(String.valueOf(meant));
-            });
+        .replaceAll(escape -> {
+          String code = escape.group(1);
+          int control = "nrtab".indexOf(code);
+          char meant =
+              code.length() > 1
+                  ? (char) Integer.parseInt(code.substring(1), 16)
+                  : control < 0 ? code.charAt(0) : "\n\r\t\7\b".charAt(control);
+          return Matcher.quoteReplacement(String.valueOf(meant));
+        });
   }
 
   static String nameOf(Path file) {

@@ -230,17 +230,16 @@ final class Replay implements AutoCloseable {
   }
 
   void visitKeys(RdbVisitor visitor) {
-    keyspace.forEachKey(
-        (key, head, pages) -> {
-          String reason = marks.reasonIn(head);
-          if (reason != null) {
-            visitor.unsupported(key, reason);
-            return;
-          }
-          visitor.begin(key);
-          StoredValues.visit(head, pages, part -> visitor.part(withRealTime(part)));
-          visitor.end();
-        });
+    keyspace.forEachKey((key, head, pages) -> {
+      String reason = marks.reasonIn(head);
+      if (reason != null) {
+        visitor.unsupported(key, reason);
+        return;
+      }
+      visitor.begin(key);
+      StoredValues.visit(head, pages, part -> visitor.part(withRealTime(part)));
+      visitor.end();
+    });
   }
 
   /** The log does not say when a consumer was seen. As in Redis, that is the time of loading. */

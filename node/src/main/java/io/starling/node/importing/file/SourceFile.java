@@ -89,21 +89,20 @@ final class SourceFile implements AutoCloseable {
       Consumer<String> warnings)
       throws IOException {
     limits = target;
-    pass(
-        in -> {
-          if (in.peek() < 0 && role.mayBeEmpty()) {
-            return;
-          }
-          if (role.mayHaveSnapshot() && !startsCommand(in)) {
-            inspectSnapshot(in, snapshot, warnings);
-          }
-          commandsStart = in.position();
-          commandsEnd = commandsStart;
-          List<String> unfinished = inspectCommands(in, commands);
-          if (commandsEnd < in.position()) {
-            truncated(role, in.position() - commandsEnd, unfinished, warnings);
-          }
-        });
+    pass(in -> {
+      if (in.peek() < 0 && role.mayBeEmpty()) {
+        return;
+      }
+      if (role.mayHaveSnapshot() && !startsCommand(in)) {
+        inspectSnapshot(in, snapshot, warnings);
+      }
+      commandsStart = in.position();
+      commandsEnd = commandsStart;
+      List<String> unfinished = inspectCommands(in, commands);
+      if (commandsEnd < in.position()) {
+        truncated(role, in.position() - commandsEnd, unfinished, warnings);
+      }
+    });
   }
 
   private void inspectSnapshot(FastInput in, RdbVisitor visitor, Consumer<String> warnings)
@@ -178,17 +177,16 @@ final class SourceFile implements AutoCloseable {
     if (commandsEnd == commandsStart) {
       return;
     }
-    pass(
-        in -> {
-          in.skipNBytes(commandsStart);
-          Session session = new Session(in, limits);
-          while (in.position() < commandsEnd) {
-            CommandReader.Parsed command = session.next();
-            if (command != null) {
-              commands.accept(session.database, command);
-            }
-          }
-        });
+    pass(in -> {
+      in.skipNBytes(commandsStart);
+      Session session = new Session(in, limits);
+      while (in.position() < commandsEnd) {
+        CommandReader.Parsed command = session.next();
+        if (command != null) {
+          commands.accept(session.database, command);
+        }
+      }
+    });
   }
 
   private static boolean startsCommand(FastInput in) throws IOException {

@@ -46,13 +46,12 @@ final class TargetCommands {
 
   static void snapshot(ReconnectingClient target, OutputStream into) throws IOException {
     try {
-      target.use(
-          client -> {
-            client.send("SYNC");
-            client.flush();
-            SnapshotTransfer.copy(client.input(), into);
-            return into;
-          });
+      target.use(client -> {
+        client.send("SYNC");
+        client.flush();
+        SnapshotTransfer.copy(client.input(), into);
+        return into;
+      });
     } finally {
       target.reset();
     }

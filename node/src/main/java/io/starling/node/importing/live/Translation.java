@@ -79,10 +79,9 @@ public final class Translation {
     return switch (name(command)) {
       case "ZUNIONSTORE", "ZINTERSTORE" ->
           IntStream.range(4, command.size())
-                  .anyMatch(
-                      at ->
-                          word(command, at).equals("AGGREGATE")
-                              && word(command, at + 1).equals("COUNT"))
+                  .anyMatch(at ->
+                      word(command, at).equals("AGGREGATE")
+                          && word(command, at + 1).equals("COUNT"))
               ? "AGGREGATE COUNT"
               : null;
       case "GEOSEARCHSTORE" ->

@@ -124,12 +124,11 @@ class BackupCommandTest {
     try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       node.setSoTimeout(20_000);
       FutureTask<Integer> command =
-          new FutureTask<>(
-              () ->
-                  screen.run(
-                      new BackupCommand(new StandardStreams(InputStream.nullInputStream(), piped)),
-                      file.toString(),
-                      "--port=" + node.getLocalPort()));
+          new FutureTask<>(() ->
+              screen.run(
+                  new BackupCommand(new StandardStreams(InputStream.nullInputStream(), piped)),
+                  file.toString(),
+                  "--port=" + node.getLocalPort()));
       new Thread(command).start();
       try (Socket client = node.accept()) {
         client.getOutputStream().write(answer.getBytes(ISO_8859_1));

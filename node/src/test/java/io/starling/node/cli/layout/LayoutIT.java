@@ -76,15 +76,14 @@ class LayoutIT {
       Future<?> popped =
           threads.submit(() -> once(second, own -> own.blpop(0, "q:a", "q:b", "q:c", "q:d")));
       Future<?> read =
-          threads.submit(
-              () ->
-                  once(
-                      third,
-                      own ->
-                          own.xread(
-                                  XReadParams.xReadParams().block(0),
-                                  Map.of("q:stream", new StreamEntryID(0, 1)))
-                              .size()));
+          threads.submit(() ->
+              once(
+                  third,
+                  own ->
+                      own.xread(
+                              XReadParams.xReadParams().block(0),
+                              Map.of("q:stream", new StreamEntryID(0, 1)))
+                          .size()));
 
       for (String order :
           List.of("split 0", "group q:", "split 1 --at 9000", "ungroup q:", "merge 2 --into 0")) {
@@ -133,12 +132,11 @@ class LayoutIT {
               "home of a key group",
               "cancel 0",
               "not being split")
-          .forEach(
-              (order, reason) -> {
-                String printed =
-                    assertThrows(AssertionError.class, () -> run(node, order)).getMessage();
-                assertTrue(printed.contains(reason), printed);
-              });
+          .forEach((order, reason) -> {
+            String printed =
+                assertThrows(AssertionError.class, () -> run(node, order)).getMessage();
+            assertTrue(printed.contains(reason), printed);
+          });
     }
   }
 
@@ -154,9 +152,8 @@ class LayoutIT {
         RealNode second = first.join(data, Map.of());
         Jedis outdated = first.client()) {
       second.awaitReady(2);
-      second.await(
-          status ->
-              status.segments().stream().anyMatch(it -> it.primary().equals(status.nodeId())));
+      second.await(status ->
+          status.segments().stream().anyMatch(it -> it.primary().equals(status.nodeId())));
       new AdminClient(first.admin()).act("cluster/pause-moves", Map.of(), null);
       first.takeOver(target);
       second.takeOver(source);

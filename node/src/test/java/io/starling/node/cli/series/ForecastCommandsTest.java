@@ -202,11 +202,10 @@ class ForecastCommandsTest {
         new CommandLine(command)
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err))
-            .setExecutionExceptionHandler(
-                (failure, at, parsed) -> {
-                  at.getErr().println(failure.getMessage());
-                  return 1;
-                });
+            .setExecutionExceptionHandler((failure, at, parsed) -> {
+              at.getErr().println(failure.getMessage());
+              return 1;
+            });
     String[] arguments = new String[options.length + 1];
     arguments[0] = file.toString();
     System.arraycopy(options, 0, arguments, 1, options.length);

@@ -194,12 +194,11 @@ class NginxUpstreamCommandTest {
     CountDownLatch release = new CountDownLatch(1);
     AtomicInteger attempts = new AtomicInteger();
     Probe<Integer> probe =
-        new Probe<>(
-            () -> {
-              attempts.incrementAndGet();
-              release.await();
-              return attempts.get();
-            });
+        new Probe<>(() -> {
+          attempts.incrementAndGet();
+          release.await();
+          return attempts.get();
+        });
     assertThrows(IOException.class, () -> probe.await(System.nanoTime()));
     assertThrows(IOException.class, () -> probe.await(System.nanoTime()));
     release.countDown();

@@ -104,13 +104,12 @@ class BatchApplierTest {
   private void apply(String keys) throws IOException {
     applier.apply(
         keys.chars()
-            .mapToObj(
-                key ->
-                    new SourceWrite(
-                        ++offset,
-                        0,
-                        Character.isLowerCase(key),
-                        List.of(RespClient.words("INCR", Character.toString(key)))))
+            .mapToObj(key ->
+                new SourceWrite(
+                    ++offset,
+                    0,
+                    Character.isLowerCase(key),
+                    List.of(RespClient.words("INCR", Character.toString(key)))))
             .toList());
   }
 

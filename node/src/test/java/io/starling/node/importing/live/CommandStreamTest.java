@@ -63,11 +63,10 @@ class CommandStreamTest {
     assertEquals(
         applied,
         stream(propagated).nextBatch(1).getFirst().commands().stream()
-            .map(
-                command ->
-                    command.stream()
-                        .map(word -> new String(word, US_ASCII))
-                        .collect(Collectors.joining(" ")))
+            .map(command ->
+                command.stream()
+                    .map(word -> new String(word, US_ASCII))
+                    .collect(Collectors.joining(" ")))
             .collect(Collectors.joining(";")));
   }
 

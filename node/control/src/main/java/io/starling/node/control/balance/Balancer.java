@@ -256,18 +256,17 @@ public final class Balancer {
     }
     rollbacks
         .find(back, known, around)
-        .ifPresent(
-            to -> {
-              memory.release(segment);
-              PendingDecision undone = pending.add(known, to, MoveKind.UNDO, around, nowNanos);
-              log.decided(
-                  segment,
-                  "rollback: " + undone.text(),
-                  new Reason(
-                      Kind.ROLLBACK,
-                      "The node that made the last move measured worse service after it."),
-                  nowMillis);
-            });
+        .ifPresent(to -> {
+          memory.release(segment);
+          PendingDecision undone = pending.add(known, to, MoveKind.UNDO, around, nowNanos);
+          log.decided(
+              segment,
+              "rollback: " + undone.text(),
+              new Reason(
+                  Kind.ROLLBACK,
+                  "The node that made the last move measured worse service after it."),
+              nowMillis);
+        });
   }
 
   /** Learns the transfer rate from a copy that has arrived, and gives up one that was refused. */

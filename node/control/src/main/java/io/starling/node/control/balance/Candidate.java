@@ -27,10 +27,8 @@ record Candidate(
     return chosen.isEmpty()
         ? List.of()
         : chosen.stream()
-            .map(
-                each ->
-                    new Candidate(
-                        priority, cluster.decision(each.move(), Duration.ZERO), reason, each))
+            .map(each ->
+                new Candidate(priority, cluster.decision(each.move(), Duration.ZERO), reason, each))
             .toList();
   }
 

@@ -64,9 +64,8 @@ public final class FillPlans {
       planned = configurations;
       plans.clear();
       present.clear();
-      configurations.forEach(
-          (segment, known) ->
-              present.put(segment, new Placement<>(known.primary(), known.members())));
+      configurations.forEach((segment, known) ->
+          present.put(segment, new Placement<>(known.primary(), known.members())));
     }
   }
 

@@ -167,12 +167,11 @@ final class MoveEvaluator {
   /** What the nodes feel that have no part in a move, in the middle; nothing if there are none. */
   private ServiceLevelSample others(List<NodeId> involved) {
     List<ServiceLevelSample> samples = new ArrayList<>();
-    reported.forEach(
-        (node, known) -> {
-          if (!involved.contains(node) && samples.size() < OTHERS_MAX) {
-            samples.add(known.smoothed());
-          }
-        });
+    reported.forEach((node, known) -> {
+      if (!involved.contains(node) && samples.size() < OTHERS_MAX) {
+        samples.add(known.smoothed());
+      }
+    });
     return ServiceLevelSample.median(samples);
   }
 

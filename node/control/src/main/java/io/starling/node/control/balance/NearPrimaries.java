@@ -63,10 +63,9 @@ final class NearPrimaries {
       Optional<NodeId> successor =
           carriers(cluster, segment, added).stream()
               .min(
-                  Comparator.comparingDouble(
-                      node ->
-                          (roles.getOrDefault(node, 0) + 1)
-                              / Spreading.Strength.size(reported.report(node))));
+                  Comparator.comparingDouble(node ->
+                      (roles.getOrDefault(node, 0) + 1)
+                          / Spreading.Strength.size(reported.report(node))));
       if (successor.isPresent()) {
         successors.put(segment, successor.get());
         roles.merge(successor.get(), 1, Integer::sum);

@@ -103,12 +103,11 @@ final class PendingDecisions {
     }
     bySegment.values().removeIf(decision -> !decision.isManual() && !isPossible(decision, around));
 
-    bySegment.forEach(
-        (segment, decision) -> {
-          if (!isPossible(decision, around)) {
-            resting.add(segment);
-          }
-        });
+    bySegment.forEach((segment, decision) -> {
+      if (!isPossible(decision, around)) {
+        resting.add(segment);
+      }
+    });
     List<PendingDecision> overdue =
         bySegment.values().stream()
             .filter(decision -> decision.isOverdue(around.arriving(), nowNanos))
@@ -137,14 +136,13 @@ final class PendingDecisions {
       return structural;
     }
     TreeMap<Integer, MigrationRequest> all = new TreeMap<>(structural);
-    bySegment.forEach(
-        (segment, decision) -> {
-          MigrationRequest wanted = decision.wanted();
-          boolean possible = isPresent(structural.get(segment), decision.from());
-          if (wanted != null && possible && !resting.contains(segment)) {
-            all.put(segment, wanted);
-          }
-        });
+    bySegment.forEach((segment, decision) -> {
+      MigrationRequest wanted = decision.wanted();
+      boolean possible = isPresent(structural.get(segment), decision.from());
+      if (wanted != null && possible && !resting.contains(segment)) {
+        all.put(segment, wanted);
+      }
+    });
     return all;
   }
 

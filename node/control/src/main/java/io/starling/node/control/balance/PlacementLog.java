@@ -92,13 +92,12 @@ public final class PlacementLog {
       }
     }
     logged = moving;
-    started.forEach(
-        (cause, numbers) ->
-            log.decided(
-                numbers.size() == 1 ? numbers.getFirst() : -1,
-                action(cause, numbers.size()),
-                new Reason(cause.kind(), sentence(cause)),
-                nowMillis));
+    started.forEach((cause, numbers) ->
+        log.decided(
+            numbers.size() == 1 ? numbers.getFirst() : -1,
+            action(cause, numbers.size()),
+            new Reason(cause.kind(), sentence(cause)),
+            nowMillis));
   }
 
   private static boolean isAt(Configuration current, Placement<NodeId> target) {
@@ -167,11 +166,8 @@ public final class PlacementLog {
   private String risk(NodeId node) {
     return statuses.get().stream()
         .filter(status -> status.nodeId().equals(node))
-        .map(
-            status ->
-                ", with a risk of "
-                    + Reason.percent(status.report().health().risk())
-                    + " within a day")
+        .map(status ->
+            ", with a risk of " + Reason.percent(status.report().health().risk()) + " within a day")
         .findFirst()
         .orElse("");
   }

@@ -217,11 +217,10 @@ final class ProjectedCluster implements Outlooks<NodeId> {
         view().nodes(),
         () ->
             view().segments().stream()
-                .map(
-                    each ->
-                        each.withHistory(
-                            state.memory.pastMovesUnderOverload(each.segment()),
-                            refusalsUnderOverload(each.segment())))
+                .map(each ->
+                    each.withHistory(
+                        state.memory.pastMovesUnderOverload(each.segment()),
+                        refusalsUnderOverload(each.segment())))
                 .toList(),
         past);
   }

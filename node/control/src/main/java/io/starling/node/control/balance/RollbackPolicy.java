@@ -33,11 +33,10 @@ final class RollbackPolicy {
       }
     }
     List<Verdict> counted = new ArrayList<>(harmless.values());
-    hurt.forEach(
-        (target, all) -> {
-          relievedAtNanos.put(target, nowNanos);
-          counted.addAll(all.subList(0, (all.size() + PART - 1) / PART));
-        });
+    hurt.forEach((target, all) -> {
+      relievedAtNanos.put(target, nowNanos);
+      counted.addAll(all.subList(0, (all.size() + PART - 1) / PART));
+    });
     return counted;
   }
 }

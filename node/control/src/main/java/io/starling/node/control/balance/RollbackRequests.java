@@ -30,12 +30,11 @@ final class RollbackRequests {
   /** Where a segment was before this epoch; empty if another one is meant, or it cannot go back. */
   Optional<Placement<NodeId>> find(TakeBack back, Configuration known, BalancerInput around) {
     return Optional.ofNullable(formers.get(back.segment()))
-        .filter(
-            former ->
-                known.epoch() == back.epoch()
-                    && former.epoch() + 1 == known.epoch()
-                    && known.primary().equals(around.self())
-                    && former.members().stream().allMatch(around::stays))
+        .filter(former ->
+            known.epoch() == back.epoch()
+                && former.epoch() + 1 == known.epoch()
+                && known.primary().equals(around.self())
+                && former.members().stream().allMatch(around::stays))
         .map(former -> new Placement<>(former.primary(), former.members()));
   }
 

@@ -84,10 +84,8 @@ final class SaturationRelief {
       return List.of();
     }
     return IntStream.range(0, own.loops().size())
-        .filter(
-            loop ->
-                own.loops().get(loop).latest().saturated()
-                    && own.loops().get(loop).latest().work() > 0)
+        .filter(loop ->
+            own.loops().get(loop).latest().saturated() && own.loops().get(loop).latest().work() > 0)
         .boxed()
         .toList();
   }

@@ -169,10 +169,9 @@ final class SegmentMemory {
     ignoredAtMillis.values().removeIf(at -> !isRecent(at, nowMillis));
     for (TreeMap<NodeId, Refusal> all : refusals.values()) {
       all.values()
-          .removeIf(
-              each ->
-                  Math.abs(nowMillis - each.atMillis())
-                      >= (each.rollback() ? ROLLBACK_COOLDOWNS : 1) * cooldownMillis);
+          .removeIf(each ->
+              Math.abs(nowMillis - each.atMillis())
+                  >= (each.rollback() ? ROLLBACK_COOLDOWNS : 1) * cooldownMillis);
     }
     refusals.values().removeIf(TreeMap::isEmpty);
   }

@@ -78,14 +78,13 @@ final class SpreadDecisions {
                     reported,
                     segment -> !cluster.isMoving(segment) && !steps.containsKey(segment),
                     state.memory::refusedBy)
-                .map(
-                    step ->
-                        List.of(
-                            new Candidate(
-                                Priority.ZONE,
-                                decision(step.from(), step.to(), cluster),
-                                sharedZone(step.from(), cluster.input()),
-                                null)))
+                .map(step ->
+                    List.of(
+                        new Candidate(
+                            Priority.ZONE,
+                            decision(step.from(), step.to(), cluster),
+                            sharedZone(step.from(), cluster.input()),
+                            null)))
                 .orElse(List.of());
   }
 
@@ -93,17 +92,15 @@ final class SpreadDecisions {
       SortedMap<Integer, Placement<NodeId>> steps, ProjectedCluster cluster) {
     List<Candidate> candidates = new ArrayList<>();
     TreeMap<NodeId, Reason> reasons = new TreeMap<>();
-    steps.forEach(
-        (segment, to) -> {
-          if (!cluster.isMoving(segment)
-              && cluster.configuration(segment).primary().equals(state.self)) {
-            PendingDecision decision = decision(cluster.configuration(segment), to, cluster);
-            Reason reason =
-                reasons.computeIfAbsent(
-                    decision.target(), node -> underfilled(node, cluster.input()));
-            candidates.add(new Candidate(Priority.FILL, decision, reason, null));
-          }
-        });
+    steps.forEach((segment, to) -> {
+      if (!cluster.isMoving(segment)
+          && cluster.configuration(segment).primary().equals(state.self)) {
+        PendingDecision decision = decision(cluster.configuration(segment), to, cluster);
+        Reason reason =
+            reasons.computeIfAbsent(decision.target(), node -> underfilled(node, cluster.input()));
+        candidates.add(new Candidate(Priority.FILL, decision, reason, null));
+      }
+    });
     return candidates;
   }
 
@@ -161,15 +158,14 @@ final class SpreadDecisions {
             nowMillis);
       }
     }
-    fills.forEach(
-        (node, all) ->
-            state.log.decided(
-                -1,
-                nearer.containsKey(all.getFirst().segment())
-                    ? "passes " + all.size() + " primary roles to nearer node " + node
-                    : "moves " + all.size() + " segments to underfilled node " + node,
-                all.getFirst().reason(),
-                nowMillis));
+    fills.forEach((node, all) ->
+        state.log.decided(
+            -1,
+            nearer.containsKey(all.getFirst().segment())
+                ? "passes " + all.size() + " primary roles to nearer node " + node
+                : "moves " + all.size() + " segments to underfilled node " + node,
+            all.getFirst().reason(),
+            nowMillis));
   }
 
   /** Whether a node is being filled, or was so recently that load reports do not show it yet. */

@@ -151,11 +151,10 @@ final class Spreading {
     SortedMap<Integer, Configuration> present = around.configurations();
     SortedMap<Integer, Placement<NodeId>> steps = plan(around, loads);
     if (steps.entrySet().stream()
-        .anyMatch(
-            step ->
-                !step.getValue()
-                    .members()
-                    .equals(Objects.requireNonNull(present.get(step.getKey())).members()))) {
+        .anyMatch(step ->
+            !step.getValue()
+                .members()
+                .equals(Objects.requireNonNull(present.get(step.getKey())).members()))) {
       evenOut.filling(nowNanos);
     }
     for (NodeId node : toFill) {
@@ -180,10 +179,9 @@ final class Spreading {
     SortedMap<Integer, Configuration> present = around.configurations();
     steps
         .entrySet()
-        .removeIf(
-            step ->
-                refusedBy.apply(step.getKey()).stream()
-                    .anyMatch(node -> brings(step.getValue(), present.get(step.getKey()), node)));
+        .removeIf(step ->
+            refusedBy.apply(step.getKey()).stream()
+                .anyMatch(node -> brings(step.getValue(), present.get(step.getKey()), node)));
     return steps;
   }
 
@@ -266,12 +264,11 @@ final class Spreading {
     }
     steps
         .entrySet()
-        .removeIf(
-            step -> {
-              NodeId leader = step.getValue().primary();
-              return !leader.equals(Objects.requireNonNull(present.get(step.getKey())).primary())
-                  && rolesLeft.merge(leader, -1, Integer::sum) < 0;
-            });
+        .removeIf(step -> {
+          NodeId leader = step.getValue().primary();
+          return !leader.equals(Objects.requireNonNull(present.get(step.getKey())).primary())
+              && rolesLeft.merge(leader, -1, Integer::sum) < 0;
+        });
     return steps.isEmpty()
         ? plans.steps(present, new FillPlans.Input(replicas, sites, backupsOnly, rolesNow))
         : steps;

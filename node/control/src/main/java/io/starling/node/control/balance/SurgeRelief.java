@@ -172,10 +172,9 @@ final class SurgeRelief {
     return cluster.input().own().segments().stream()
         .filter(SegmentLoad::primary)
         .map(SegmentLoad::segment)
-        .anyMatch(
-            segment ->
-                rises(segment, moment)
-                    && state.outlook.of(segment, /* asBackup= */ false).mean(moment, 0) >= cores);
+        .anyMatch(segment ->
+            rises(segment, moment)
+                && state.outlook.of(segment, /* asBackup= */ false).mean(moment, 0) >= cores);
   }
 
   /**
@@ -339,10 +338,9 @@ final class SurgeRelief {
     double own = utilisation(cluster, moment);
     long rivals =
         view.smoothed().nodes().stream()
-            .filter(
-                node ->
-                    cluster.forecastCores(node.id(), moment)
-                        >= (1 - STEADY) * own * node.capacity().cpu())
+            .filter(node ->
+                cluster.forecastCores(node.id(), moment)
+                    >= (1 - STEADY) * own * node.capacity().cpu())
             .count();
     // Any move takes this node below the first of the two.
     double ownMax = single ? 0.999 * own : 0;

@@ -77,16 +77,15 @@ final class UnderfilledNodes {
         .filter(node -> !shares.containsKey(node))
         .forEach(this::interrupt);
     restsUntilNanos.values().removeIf(until -> nowNanos - until >= 0);
-    shares.forEach(
-        (node, share) -> {
-          Filling before = filling.get(node);
-          if (before != null) {
-            goOn(node, before, share, mean, nowNanos);
-          } else if ((interrupted.remove(node) && share.isSmall())
-              || (isUnderfilled(share, mean) && !restsUntilNanos.containsKey(node))) {
-            filling.put(node, new Filling(share, false, nowNanos, null));
-          }
-        });
+    shares.forEach((node, share) -> {
+      Filling before = filling.get(node);
+      if (before != null) {
+        goOn(node, before, share, mean, nowNanos);
+      } else if ((interrupted.remove(node) && share.isSmall())
+          || (isUnderfilled(share, mean) && !restsUntilNanos.containsKey(node))) {
+        filling.put(node, new Filling(share, false, nowNanos, null));
+      }
+    });
     SortedSet<NodeId> toFill = new TreeSet<>(filling.keySet());
     toFill.removeIf(node -> isBusy(Objects.requireNonNull(shares.get(node)), mean));
     return toFill;

@@ -180,20 +180,18 @@ public final class NodeForecaster implements Expectations {
       double load = segment.load();
       segment
           .seenEffects()
-          .forEach(
-              (kind, seen) -> {
-                loads.merge(kind, load, Double::sum);
-                SeenEffect weighed = new SeenEffect(load * seen.factor(), seen.untilMillis());
-                sums.merge(kind, weighed, NodeForecaster::sum);
-              });
+          .forEach((kind, seen) -> {
+            loads.merge(kind, load, Double::sum);
+            SeenEffect weighed = new SeenEffect(load * seen.factor(), seen.untilMillis());
+            sums.merge(kind, weighed, NodeForecaster::sum);
+          });
     }
-    sums.forEach(
-        (kind, sum) -> {
-          double load = loads.getOrDefault(kind, 0.0);
-          if (load > 0) {
-            announced.seen(kind, new SeenEffect(sum.factor() / load, sum.untilMillis()));
-          }
-        });
+    sums.forEach((kind, sum) -> {
+      double load = loads.getOrDefault(kind, 0.0);
+      if (load > 0) {
+        announced.seen(kind, new SeenEffect(sum.factor() / load, sum.untilMillis()));
+      }
+    });
   }
 
   private static SeenEffect sum(SeenEffect one, SeenEffect other) {

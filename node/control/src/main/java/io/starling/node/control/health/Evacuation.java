@@ -77,8 +77,7 @@ public record Evacuation(NodeId self, int replicas) {
   /** Whether this node has said that it is being emptied for that. */
   boolean hasBegun(List<NodeStatus> statuses) {
     return statuses.stream()
-        .anyMatch(
-            status ->
-                status.nodeId().equals(self) && status.report().leave() == NodeLifecycle.AILS);
+        .anyMatch(status ->
+            status.nodeId().equals(self) && status.report().leave() == NodeLifecycle.AILS);
   }
 }

@@ -30,14 +30,13 @@ public final class LateBackups {
    */
   public static List<NodeId> among(SortedMap<NodeId, Sum> times, Map<NodeId, Integer> distances) {
     TreeMap<NodeId, Integer> delays = new TreeMap<>();
-    times.forEach(
-        (node, sum) -> {
-          if (sum.writes() >= WRITES_MIN) {
-            long millis = TimeUnit.NANOSECONDS.toMillis(sum.nanos() / sum.writes());
-            delays.put(
-                node, Math.clamp(millis - distances.getOrDefault(node, 0), 0, Integer.MAX_VALUE));
-          }
-        });
+    times.forEach((node, sum) -> {
+      if (sum.writes() >= WRITES_MIN) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(sum.nanos() / sum.writes());
+        delays.put(
+            node, Math.clamp(millis - distances.getOrDefault(node, 0), 0, Integer.MAX_VALUE));
+      }
+    });
     long limit = Math.max(MILLIS_MIN, (long) RATIO * RecentValues.medianOf(delays.values()));
     delays.values().removeIf(millis -> millis < limit);
     return List.copyOf(delays.keySet());

@@ -81,11 +81,10 @@ public record Symptoms(
     return !busy
         && !worksMore
         && !hasMoreTraffic()
-        && mostPeers(
-            ping ->
-                ping.othersMillis() != PingMessage.UNKNOWN
-                    && ping.yourMillis() >= ROUND_TRIP_MILLIS
-                    && ping.yourMillis() >= (long) RATIO * ping.othersMillis());
+        && mostPeers(ping ->
+            ping.othersMillis() != PingMessage.UNKNOWN
+                && ping.yourMillis() >= ROUND_TRIP_MILLIS
+                && ping.yourMillis() >= (long) RATIO * ping.othersMillis());
   }
 
   /** Two primaries find it late, although it has time and its disk is quick. */

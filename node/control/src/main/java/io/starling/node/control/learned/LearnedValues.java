@@ -35,18 +35,17 @@ public final class LearnedValues {
   /** Applies saved values, skipping unknown names, and returns those that are out of range. */
   public SortedMap<String, Double> restore(SortedMap<String, Double> saved) {
     TreeMap<String, Double> rejected = new TreeMap<>();
-    values.forEach(
-        (name, value) -> {
-          Double number = saved.get(name);
-          if (number == null) {
-            return;
-          }
-          if (number >= value.min && number <= value.max) {
-            value.setter.accept(number);
-          } else {
-            rejected.put(name, number);
-          }
-        });
+    values.forEach((name, value) -> {
+      Double number = saved.get(name);
+      if (number == null) {
+        return;
+      }
+      if (number >= value.min && number <= value.max) {
+        value.setter.accept(number);
+      } else {
+        rejected.put(name, number);
+      }
+    });
     return rejected;
   }
 }

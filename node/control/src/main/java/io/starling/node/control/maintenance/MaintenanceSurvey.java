@@ -20,11 +20,10 @@ public final class MaintenanceSurvey {
   public List<MaintenanceStatus> observe(MaintenanceView view) {
     long now = view.nowMillis();
     down.values()
-        .removeIf(
-            window ->
-                view.reports().containsKey(window.node())
-                    || now < window.toMillis()
-                    || now - window.toMillis() > OVERDUE_LISTED.toMillis());
+        .removeIf(window ->
+            view.reports().containsKey(window.node())
+                || now < window.toMillis()
+                || now - window.toMillis() > OVERDUE_LISTED.toMillis());
     TreeMap<NodeId, MaintenanceStatus> statuses = new TreeMap<>();
     for (MaintenanceWindow window : view.windows().values()) {
       MaintenanceStatus status = status(window, view);

@@ -57,11 +57,10 @@ public record MaintenanceView(
   /** Whether another node's forced drain would drop copies if this one accepted none. */
   boolean awaitsForcedDrain(MaintenanceWindow window) {
     return reports.entrySet().stream()
-        .anyMatch(
-            each ->
-                !each.getKey().equals(window.node())
-                    && each.getValue().leave() == NodeLifecycle.EVACUATES
-                    && !segmentsOf(each.getKey()).isEmpty());
+        .anyMatch(each ->
+            !each.getKey().equals(window.node())
+                && each.getValue().leave() == NodeLifecycle.EVACUATES
+                && !segmentsOf(each.getKey()).isEmpty());
   }
 
   /** How many of the node's segments have no majority among the other members that count. */

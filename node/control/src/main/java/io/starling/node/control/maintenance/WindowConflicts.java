@@ -21,10 +21,9 @@ public final class WindowConflicts {
     for (MaintenanceWindow window : added) {
       List<MaintenanceWindow> others =
           existing.stream()
-              .filter(
-                  each ->
-                      each.overlaps(window.fromMillis(), window.toMillis())
-                          && !each.node().equals(window.node()))
+              .filter(each ->
+                  each.overlaps(window.fromMillis(), window.toMillis())
+                      && !each.node().equals(window.node()))
               .toList();
       for (MaintenanceWindow other : others) {
         long start = Math.max(window.fromMillis(), other.fromMillis());

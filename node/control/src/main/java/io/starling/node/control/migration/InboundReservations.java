@@ -131,18 +131,17 @@ final class InboundReservations {
   void ended(NodeId from, long number, long nowNanos) {
     grants
         .values()
-        .removeIf(
-            grant -> {
-              boolean ends = grant.isOf(from, number);
-              if (ends) {
-                ended.add(new Grant(from, number, grant.offer, nowNanos + UNMEASURED.toNanos()));
-              }
-              if (ends && grant.isForBalance()) {
-                settlingSource = from;
-                settlingUntilNanos = nowNanos + settings.settle().toNanos();
-              }
-              return ends;
-            });
+        .removeIf(grant -> {
+          boolean ends = grant.isOf(from, number);
+          if (ends) {
+            ended.add(new Grant(from, number, grant.offer, nowNanos + UNMEASURED.toNanos()));
+          }
+          if (ends && grant.isForBalance()) {
+            settlingSource = from;
+            settlingUntilNanos = nowNanos + settings.settle().toNanos();
+          }
+          return ends;
+        });
   }
 
   /** Takes everything back: what has begun to come goes on, nothing else begins. */

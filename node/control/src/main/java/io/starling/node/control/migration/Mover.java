@@ -202,12 +202,11 @@ public final class Mover {
 
   private void aim(SortedMap<Integer, Configuration> segments, long nowNanos) {
     TreeMap<Integer, TargetConfiguration> aims = new TreeMap<>();
-    segments.forEach(
-        (segment, configuration) -> {
-          if (configuration.primary().equals(self)) {
-            aims.put(segment, aimOf(configuration, nowNanos));
-          }
-        });
+    segments.forEach((segment, configuration) -> {
+      if (configuration.primary().equals(self)) {
+        aims.put(segment, aimOf(configuration, nowNanos));
+      }
+    });
     output.aim(aims);
   }
 
@@ -283,23 +282,18 @@ public final class Mover {
   /** The copies still to make of the segments that this node leads. */
   public List<WantedCopy> wantedCopies() {
     List<WantedCopy> copies = new ArrayList<>();
-    wanted.forEach(
-        (segment, request) -> {
-          Configuration from = known.get(segment);
-          if (from != null && from.primary().equals(self)) {
-            for (NodeId node : request.placement().members()) {
-              if (!from.hasMember(node)) {
-                copies.add(
-                    new WantedCopy(
-                        from,
-                        request,
-                        node,
-                        outbound.isRefused(segment),
-                        clients.waitFor(segment)));
-              }
-            }
+    wanted.forEach((segment, request) -> {
+      Configuration from = known.get(segment);
+      if (from != null && from.primary().equals(self)) {
+        for (NodeId node : request.placement().members()) {
+          if (!from.hasMember(node)) {
+            copies.add(
+                new WantedCopy(
+                    from, request, node, outbound.isRefused(segment), clients.waitFor(segment)));
           }
-        });
+        }
+      }
+    });
     return copies;
   }
 

@@ -229,12 +229,11 @@ final class OutboundMigrations {
       Configuration from = move.from();
       MigrationRequest request = move.wanted();
       move.offers()
-          .forEach(
-              (node, number) ->
-                  output.accept(
-                      node,
-                      new Offer(
-                          number, from.segment(), from.epoch(), request.kind(), request.bytes())));
+          .forEach((node, number) ->
+              output.accept(
+                  node,
+                  new Offer(
+                      number, from.segment(), from.epoch(), request.kind(), request.bytes())));
     }
   }
 
@@ -270,9 +269,8 @@ final class OutboundMigrations {
     for (Move move : List.copyOf(moves.values())) {
       List<NodeId> gone =
           move.offers().keySet().stream()
-              .filter(
-                  node ->
-                      !(node.equals(move.placement().primary()) ? stays : takesCopies).test(node))
+              .filter(node ->
+                  !(node.equals(move.placement().primary()) ? stays : takesCopies).test(node))
               .toList();
       if (!gone.isEmpty()) {
         String why = "target is down or leaving";

@@ -36,9 +36,8 @@ final class Backlog {
   void observe(PaceView view, double seconds) {
     TreeMap<Copy, Long> next = new TreeMap<>(ORDER);
     view.copies()
-        .forEach(
-            copy ->
-                next.put(new Copy(copy.from().segment(), copy.target()), copy.request().bytes()));
+        .forEach(copy ->
+            next.put(new Copy(copy.from().segment(), copy.target()), copy.request().bytes()));
     for (MoveStatus move : view.progress()) {
       next.computeIfPresent(
           new Copy(move.segment(), move.to()),

@@ -128,13 +128,12 @@ public final class MovePacer {
         first.exists()
             && (behind || Math.max(MEASURE_SECONDS, backlog.secondsLeft()) > copySeconds(first));
     TreeMap<NodeId, Double> rates = new TreeMap<>();
-    work.forEach(
-        (target, bytes) -> {
-          MoveDeadline end = due.getOrDefault(target, Due.NONE).firm();
-          if (behind && end.exists()) {
-            rates.put(target, bytes / copySeconds(end));
-          }
-        });
+    work.forEach((target, bytes) -> {
+      MoveDeadline end = due.getOrDefault(target, Due.NONE).firm();
+      if (behind && end.exists()) {
+        rates.put(target, bytes / copySeconds(end));
+      }
+    });
     return rates;
   }
 

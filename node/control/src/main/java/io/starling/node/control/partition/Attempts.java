@@ -61,12 +61,9 @@ final class Attempts {
         prefix,
         result -> {
           measuring = false;
-          result.ifPresent(
-              found ->
-                  measure(
-                      ranges.subList(1, ranges.size()),
-                      prefix,
-                      rest -> then.accept(sum(found, rest))));
+          result.ifPresent(found ->
+              measure(
+                  ranges.subList(1, ranges.size()), prefix, rest -> then.accept(sum(found, rest))));
         });
   }
 

@@ -60,21 +60,17 @@ final class GroupForming {
     this.existing = groupsOverlapping(candidate.prefixes());
     this.missing =
         candidate.prefixes().stream()
-            .filter(
-                prefix ->
-                    existing.stream().noneMatch(group -> prefix.startsWith(group.getPrefix())))
+            .filter(prefix ->
+                existing.stream().noneMatch(group -> prefix.startsWith(group.getPrefix())))
             .toList();
   }
 
   private List<KeyGroup> groupsOverlapping(List<ByteString> prefixes) {
     return layout.state().getGroupsList().stream()
-        .filter(
-            group ->
-                prefixes.stream()
-                    .anyMatch(
-                        prefix ->
-                            prefix.startsWith(group.getPrefix())
-                                || group.getPrefix().startsWith(prefix)))
+        .filter(group ->
+            prefixes.stream()
+                .anyMatch(prefix ->
+                    prefix.startsWith(group.getPrefix()) || group.getPrefix().startsWith(prefix)))
         .toList();
   }
 
@@ -106,9 +102,8 @@ final class GroupForming {
     List<ByteString> prefixes = existing.stream().map(KeyGroup::getPrefix).toList();
     boolean wanted =
         existing.stream()
-                .allMatch(
-                    group ->
-                        group.getLearned() && !group.getRemoving() && SegmentLayout.isFormed(group))
+                .allMatch(group ->
+                    group.getLearned() && !group.getRemoving() && SegmentLayout.isFormed(group))
             && !isTooBusy(prefixes);
     if (!wanted || !context.attempts().mayTry(prefixes)) {
       return false;
@@ -218,13 +213,12 @@ final class GroupForming {
   /** One that could replace the missing prefixes. */
   private Optional<ByteString> commonPrefix() {
     return Optional.of(KeyStems.commonPrefix(missing))
-        .filter(
-            common ->
-                missing.size() > SEPARATE_PREFIXES_MAX
-                    && !common.isEmpty()
-                    && groupsOverlapping(List.of(common)).isEmpty()
-                    && orders.mayLearn(common)
-                    && !isTooBusy(List.of(common)));
+        .filter(common ->
+            missing.size() > SEPARATE_PREFIXES_MAX
+                && !common.isEmpty()
+                && groupsOverlapping(List.of(common)).isEmpty()
+                && orders.mayLearn(common)
+                && !isTooBusy(List.of(common)));
   }
 
   private void place(List<ByteString> prefixes, double bytes) {

@@ -76,12 +76,11 @@ public final class GroupLearner {
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
         .limit(HOT_KEYS_MAX)
         .map(Map.Entry::getKey)
-        .forEachOrdered(
-            key -> {
-              if (found.stream().noneMatch(other -> covers(other.prefixes(), key))) {
-                judge(key).ifPresent(found::add);
-              }
-            });
+        .forEachOrdered(key -> {
+          if (found.stream().noneMatch(other -> covers(other.prefixes(), key))) {
+            judge(key).ifPresent(found::add);
+          }
+        });
     return found;
   }
 

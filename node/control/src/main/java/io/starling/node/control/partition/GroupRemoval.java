@@ -81,11 +81,10 @@ final class GroupRemoval {
     KeyTraffic traffic = context.traffic();
     Optional<ByteString> tooBusy =
         prefixes.stream()
-            .filter(
-                prefix ->
-                    staysOver
-                        && traffic.isSpread(prefix)
-                        && context.exceedsLoad(traffic.commandsPerSecond(prefix)))
+            .filter(prefix ->
+                staysOver
+                    && traffic.isSpread(prefix)
+                    && context.exceedsLoad(traffic.commandsPerSecond(prefix)))
             .findFirst();
     long restBytes = rests.getOrDefault(home.segment(), new Rest(0, 0)).bytes();
     if (unused.containsAll(prefixes)) {

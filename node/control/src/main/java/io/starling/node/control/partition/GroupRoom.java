@@ -50,13 +50,11 @@ public record GroupRoom(List<NodeMemory> nodes) {
     List<NodeMemory> live = nodes.stream().filter(node -> members.contains(node.id())).toList();
     return !live.isEmpty()
         && live.stream()
-            .allMatch(
-                node -> {
-                  double extra = GROWTH * node.extraBytes(groupBytes);
-                  return extra <= node.spareBytes()
-                      && !node.isBurdened(
-                          extra + node.extraBytes(heldBytes), node.usedBytes() + extra);
-                });
+            .allMatch(node -> {
+              double extra = GROWTH * node.extraBytes(groupBytes);
+              return extra <= node.spareBytes()
+                  && !node.isBurdened(extra + node.extraBytes(heldBytes), node.usedBytes() + extra);
+            });
   }
 
   /**
@@ -70,9 +68,8 @@ public record GroupRoom(List<NodeMemory> nodes) {
             .sum();
     return nodes.stream()
         .filter(node -> members.contains(node.id()))
-        .anyMatch(
-            node ->
-                node.isBurdened(node.extraBytes((double) groupBytes), node.usedBytes())
-                    && spareElsewhere >= HEAVY * node.limitBytes());
+        .anyMatch(node ->
+            node.isBurdened(node.extraBytes((double) groupBytes), node.usedBytes())
+                && spareElsewhere >= HEAVY * node.limitBytes());
   }
 }

@@ -42,9 +42,8 @@ final class KeyStems {
     boolean whole =
         length == shortest.length
             && keys.stream()
-                .allMatch(
-                    key ->
-                        key.size() == shortest.length || isDelimiter(key.byteAt(shortest.length)));
+                .allMatch(key ->
+                    key.size() == shortest.length || isDelimiter(key.byteAt(shortest.length)));
     while (!whole && length > 0 && !isDelimiter(shortest[length - 1])) {
       length--;
     }
@@ -114,15 +113,13 @@ final class KeyStems {
       return;
     }
     SortedMap<ByteString, Map<ByteString, Long>> longer = sorted();
-    under.forEach(
-        (stem, count) -> {
-          if (stem.size() > prefix.size()) {
-            longer
-                .computeIfAbsent(
-                    stem.substring(0, endOfPart(stem, prefix.size())), unused -> sorted())
-                .put(stem, count);
-          }
-        });
+    under.forEach((stem, count) -> {
+      if (stem.size() > prefix.size()) {
+        longer
+            .computeIfAbsent(stem.substring(0, endOfPart(stem, prefix.size())), unused -> sorted())
+            .put(stem, count);
+      }
+    });
     if (under.getOrDefault(prefix, 0L) >= usesMin || longer.size() > NAMES_MAX) {
       found.add(prefix);
     } else {

@@ -100,9 +100,8 @@ public final class KeyTraffic {
   public List<ByteString> unused(List<ByteString> groups, Duration time) {
     usedAtSecond.keySet().retainAll(groups);
     return groups.stream()
-        .filter(
-            prefix ->
-                second - usedAtSecond.computeIfAbsent(prefix, first -> second) > time.toSeconds())
+        .filter(prefix ->
+            second - usedAtSecond.computeIfAbsent(prefix, first -> second) > time.toSeconds())
         .toList();
   }
 

@@ -202,16 +202,15 @@ public final class Partitioner {
         "Both have stayed below an eighth of split-load and split-size for "
             + Reason.time(settings.mergeAfter())
             + ".";
-    node.findCold(
-        all -> {
-          for (int segment : own) {
-            OptionalInt partner = SplitRule.partnerOf(layout, segment, all);
-            if (partner.isPresent() && attempts.mayTry(segment)) {
-              mergeIfMovable(segment, partner.getAsInt(), reason);
-              return;
-            }
-          }
-        });
+    node.findCold(all -> {
+      for (int segment : own) {
+        OptionalInt partner = SplitRule.partnerOf(layout, segment, all);
+        if (partner.isPresent() && attempts.mayTry(segment)) {
+          mergeIfMovable(segment, partner.getAsInt(), reason);
+          return;
+        }
+      }
+    });
   }
 
   private void mergeIfMovable(int source, int target, String reason) {

@@ -88,18 +88,16 @@ public final class SplitRule {
     double coresMax = settings.loadMax() * room.loopCores();
     List<Measured> over =
         own.stream()
-            .filter(
-                each ->
-                    each.bytes() > settings.bytesMax()
-                        || Math.max(each.cores(), each.forecastCores()) > coresMax)
+            .filter(each ->
+                each.bytes() > settings.bytesMax()
+                    || Math.max(each.cores(), each.forecastCores()) > coresMax)
             .toList();
     track(overSinceNanos, over, nowNanos);
     track(
         coldSinceNanos,
         own.stream()
-            .filter(
-                each ->
-                    each.bytes() < COLD * settings.bytesMax() && each.peakCores() < COLD * coresMax)
+            .filter(each ->
+                each.bytes() < COLD * settings.bytesMax() && each.peakCores() < COLD * coresMax)
             .toList(),
         nowNanos);
     for (SlotMove move : layout.state().getMovesList()) {

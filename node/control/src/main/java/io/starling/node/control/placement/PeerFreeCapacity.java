@@ -19,10 +19,9 @@ public final class PeerFreeCapacity {
    */
   public PeerFreeCapacity(Collection<NodeId> stayers, List<NodeStatus> statuses) {
     stayers.forEach(node -> leftBytes.put(node, Double.POSITIVE_INFINITY));
-    statuses.forEach(
-        status ->
-            leftBytes.computeIfPresent(
-                status.nodeId(), (node, unknown) -> KnownSites.memoryLeft(status.report())));
+    statuses.forEach(status ->
+        leftBytes.computeIfPresent(
+            status.nodeId(), (node, unknown) -> KnownSites.memoryLeft(status.report())));
   }
 
   /** For nodes whose free bytes the caller has worked out. */

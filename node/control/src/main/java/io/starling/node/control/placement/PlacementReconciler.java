@@ -228,15 +228,12 @@ public final class PlacementReconciler {
       return;
     }
     desired(now.present, now.leaversAtAnyCost, now)
-        .forEach(
-            (segment, without) ->
-                desired.merge(
-                    segment,
-                    without,
-                    (planned, unused) ->
-                        guard.keepsZones(without.members(), planned.members())
-                            ? planned
-                            : without));
+        .forEach((segment, without) ->
+            desired.merge(
+                segment,
+                without,
+                (planned, unused) ->
+                    guard.keepsZones(without.members(), planned.members()) ? planned : without));
   }
 
   private boolean leads(int segment) {
@@ -248,14 +245,13 @@ public final class PlacementReconciler {
   private void keepMajorities(Situation now) {
     for (NodeId node : now.stops.stopping()) {
       TreeMap<Integer, List<NodeId>> endangered = new TreeMap<>();
-      now.present.forEach(
-          (segment, members) -> {
-            Placement<NodeId> planned = desired.get(segment);
-            List<NodeId> next = planned == null ? members : planned.members();
-            if (next.contains(node) && now.stops.isEndangered(next)) {
-              endangered.put(segment, next);
-            }
-          });
+      now.present.forEach((segment, members) -> {
+        Placement<NodeId> planned = desired.get(segment);
+        List<NodeId> next = planned == null ? members : planned.members();
+        if (next.contains(node) && now.stops.isEndangered(next)) {
+          endangered.put(segment, next);
+        }
+      });
       desired.putAll(desired(endangered, new Leavers<>(List.of(node), List.of()), now));
     }
   }
@@ -277,11 +273,10 @@ public final class PlacementReconciler {
     TreeMap<Integer, List<NodeId>> lacking = new TreeMap<>(known.members());
     lacking
         .values()
-        .removeIf(
-            group ->
-                group.contains(self)
-                    || group.stream().filter(present::contains).count()
-                        >= Math.min(replicas, Math.max(foundedReplicas, group.size())));
+        .removeIf(group ->
+            group.contains(self)
+                || group.stream().filter(present::contains).count()
+                    >= Math.min(replicas, Math.max(foundedReplicas, group.size())));
     if (!lacking.isEmpty() && !presence.live(nowNanos).contains(self)) {
       return Optional.empty();
     }
@@ -362,10 +357,9 @@ public final class PlacementReconciler {
   public List<NodeId> awaitedBy(NodeId evacuee) {
     SortedMap<NodeId, Duration> absent = away;
     return absent.entrySet().stream()
-        .filter(
-            each ->
-                !guard.hasFailingDisk(evacuee)
-                    || each.getValue().compareTo(graceOf(each.getKey()).plus(REPAIR_WAIT)) < 0)
+        .filter(each ->
+            !guard.hasFailingDisk(evacuee)
+                || each.getValue().compareTo(graceOf(each.getKey()).plus(REPAIR_WAIT)) < 0)
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -426,36 +420,34 @@ public final class PlacementReconciler {
     boolean drains = own().drains();
     TreeMap<Integer, Placement<NodeId>> kept = new TreeMap<>();
     TreeMap<NodeId, NodeLifecycle> lifecycles = new TreeMap<>();
-    placements.forEach(
-        (segment, placement) -> {
-          Configuration known = configurations.of(segment);
-          if (known != null
-              && ((rolesFirst && known.primary().equals(self))
-                  || lifecycles.computeIfAbsent(known.primary(), this::leaveOf).isForHealth())) {
-            boolean waits =
-                known.primary().equals(self) && !rolesFirst && !isDue(segment, nowNanos);
-            NodeId successor =
-                waits ? self : successor(known, placement, nearest(known.members(), live));
-            if (successor != null) {
-              kept.put(segment, new Placement<>(successor, known.members()));
-              return;
-            }
-          }
-          boolean leads =
-              known != null
-                  && live.contains(known.primary())
-                  && placement.members().contains(known.primary());
-          NodeId primary = known != null && leads ? known.primary() : firstPrimary(placement, live);
-          if (drains && known != null && known.primary().equals(self)) {
-            primary =
-                successors.of(
-                    segment,
-                    new Placement<>(primary, placement.members()),
-                    nearest(placement.members(), live),
-                    now.sites);
-          }
-          kept.put(segment, new Placement<>(primary, placement.members()));
-        });
+    placements.forEach((segment, placement) -> {
+      Configuration known = configurations.of(segment);
+      if (known != null
+          && ((rolesFirst && known.primary().equals(self))
+              || lifecycles.computeIfAbsent(known.primary(), this::leaveOf).isForHealth())) {
+        boolean waits = known.primary().equals(self) && !rolesFirst && !isDue(segment, nowNanos);
+        NodeId successor =
+            waits ? self : successor(known, placement, nearest(known.members(), live));
+        if (successor != null) {
+          kept.put(segment, new Placement<>(successor, known.members()));
+          return;
+        }
+      }
+      boolean leads =
+          known != null
+              && live.contains(known.primary())
+              && placement.members().contains(known.primary());
+      NodeId primary = known != null && leads ? known.primary() : firstPrimary(placement, live);
+      if (drains && known != null && known.primary().equals(self)) {
+        primary =
+            successors.of(
+                segment,
+                new Placement<>(primary, placement.members()),
+                nearest(placement.members(), live),
+                now.sites);
+      }
+      kept.put(segment, new Placement<>(primary, placement.members()));
+    });
     return kept;
   }
 }

@@ -81,10 +81,9 @@ final class Presence {
 
   private boolean isAnyGone(long nowNanos) {
     return awayNanos(nowNanos).entrySet().stream()
-        .anyMatch(
-            away ->
-                forgotten.contains(away.getKey())
-                    || away.getValue() >= graceNanos + addedNanos.getOrDefault(away.getKey(), 0L));
+        .anyMatch(away ->
+            forgotten.contains(away.getKey())
+                || away.getValue() >= graceNanos + addedNanos.getOrDefault(away.getKey(), 0L));
   }
 
   /** For how long each member that is not there has been away. */
@@ -112,12 +111,11 @@ final class Presence {
   private static List<NodeId> olderThan(
       SortedMap<NodeId, Long> since, long ageNanos, long nowNanos) {
     List<NodeId> old = new ArrayList<>();
-    since.forEach(
-        (node, began) -> {
-          if (nowNanos - began >= ageNanos) {
-            old.add(node);
-          }
-        });
+    since.forEach((node, began) -> {
+      if (nowNanos - began >= ageNanos) {
+        old.add(node);
+      }
+    });
     return old;
   }
 }

@@ -39,19 +39,17 @@ final class Refusals {
     rests.values().forEach(all -> all.values().removeIf(r -> nowNanos - r.untilNanos >= LONGEST));
     rests.values().removeIf(TreeMap::isEmpty);
     TreeMap<Integer, List<NodeId>> last = new TreeMap<>();
-    rests.forEach(
-        (segment, all) -> {
-          List<NodeId> resting = new ArrayList<>();
-          all.forEach(
-              (node, rest) -> {
-                if (nowNanos - rest.untilNanos < 0) {
-                  resting.add(node);
-                }
-              });
-          if (!resting.isEmpty()) {
-            last.put(segment, resting);
-          }
-        });
+    rests.forEach((segment, all) -> {
+      List<NodeId> resting = new ArrayList<>();
+      all.forEach((node, rest) -> {
+        if (nowNanos - rest.untilNanos < 0) {
+          resting.add(node);
+        }
+      });
+      if (!resting.isEmpty()) {
+        last.put(segment, resting);
+      }
+    });
     return Collections.unmodifiableSortedMap(last);
   }
 }

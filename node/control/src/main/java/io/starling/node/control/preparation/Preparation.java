@@ -89,10 +89,8 @@ public record Preparation(
       // New nodes first get the copies that segments lack, and with them every write.
       double copied =
           changed.stream()
-              .mapToDouble(
-                  each ->
-                      Math.max(0, cluster.replicas() - each.members().size())
-                          * each.then().asBackup())
+              .mapToDouble(each ->
+                  Math.max(0, cluster.replicas() - each.members().size()) * each.then().asBackup())
               .sum();
       need = need(cluster, staying, rise.with(Resource.CPU, rise.cpu() + copied));
     }

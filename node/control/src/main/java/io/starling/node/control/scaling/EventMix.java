@@ -60,12 +60,11 @@ public final class EventMix {
   /** The events on the sum, those that begin or end soonest first and past ones last. */
   public List<EventLoad> nearest(int count) {
     return addedLoad.entrySet().stream()
-        .map(
-            each ->
-                new EventLoad(
-                    each.getKey().from(),
-                    each.getKey().to(),
-                    (float) bounded(1 + each.getValue() / baseLoad)))
+        .map(each ->
+            new EventLoad(
+                each.getKey().from(),
+                each.getKey().to(),
+                (float) bounded(1 + each.getValue() / baseLoad)))
         .sorted(Comparator.comparingLong(this::nextChangeMillis))
         .limit(count)
         .toList();

@@ -117,10 +117,8 @@ class BalancerDecisionsTest extends BalancerFixture {
     decide(world, 5);
     SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.BALANCE);
     assertFalse(pending.isEmpty());
-    pending.forEach(
-        (segment, wanted) ->
-            assertEquals(
-                world.configurations.get(segment).members(), wanted.placement().members()));
+    pending.forEach((segment, wanted) ->
+        assertEquals(world.configurations.get(segment).members(), wanted.placement().members()));
     String logged = balancer.log().entries().toString();
     assertTrue(logged.contains("ahead of forecast load"), logged);
     assertLastReason(

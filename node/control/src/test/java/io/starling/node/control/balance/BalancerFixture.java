@@ -47,12 +47,10 @@ abstract class BalancerFixture {
   private void estimate(World world, NodeLoad own) {
     TreeMap<Integer, SegmentForecast> forecasts = new TreeMap<>();
     own.segments()
-        .forEach(
-            each ->
-                forecasts.put(
-                    each.segment(),
-                    new SegmentForecast(
-                        List.of(new Prediction(0, 1, 0)), each.ahead().getFirst())));
+        .forEach(each ->
+            forecasts.put(
+                each.segment(),
+                new SegmentForecast(List.of(new Prediction(0, 1, 0)), each.ahead().getFirst())));
     balancer
         .outlook()
         .update(

@@ -169,11 +169,10 @@ class BalancerSpreadingTest extends BalancerFixture {
     decide(world);
     SortedMap<Integer, MigrationRequest> copies = pending(world, MoveKind.SPREAD);
     assertTrue(copies.size() >= 12, () -> "only " + copies.size());
-    copies.forEach(
-        (segment, wanted) -> {
-          assertEquals(id(1), wanted.placement().primary());
-          comesTrue(world, segment, wanted);
-        });
+    copies.forEach((segment, wanted) -> {
+      assertEquals(id(1), wanted.placement().primary());
+      comesTrue(world, segment, wanted);
+    });
     decide(world, 8);
     assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD), "it is cold");
     int roles = 0;

@@ -103,11 +103,10 @@ class CapacitySimulationTest {
   @Test
   void givesUpARequestThatThePrimaryIgnores() {
     FillingCluster cluster = uneven(true, 1, 300, 4, 0.7);
-    cluster.configurations.replaceAll(
-        (segment, known) ->
-            cluster.rates[segment] > 0
-                ? known.withMembers(known.members().getLast(), known.members())
-                : known);
+    cluster.configurations.replaceAll((segment, known) ->
+        cluster.rates[segment] > 0
+            ? known.withMembers(known.members().getLast(), known.members())
+            : known);
     cluster.dropsRequests = true;
     assertTrue(
         cluster.run(70).decisions().stream().anyMatch(each -> each.what().contains("abandoned")));

@@ -164,17 +164,14 @@ final class FillingCluster {
         messages.remove().run();
       }
       SortedMap<Integer, MigrationRequest> structural = structural();
-      balancers.forEach(
-          (node, balancer) -> {
-            statuses.put(node, measure(node));
-            balancer.decide(input(node), structural, nanos(), millis());
-          });
-      balancers.forEach(
-          (node, balancer) ->
-              balancer
-                  .wanted(structural())
-                  .forEach(
-                      (segment, request) -> start(node, configurations.get(segment), request)));
+      balancers.forEach((node, balancer) -> {
+        statuses.put(node, measure(node));
+        balancer.decide(input(node), structural, nanos(), millis());
+      });
+      balancers.forEach((node, balancer) ->
+          balancer
+              .wanted(structural())
+              .forEach((segment, request) -> start(node, configurations.get(segment), request)));
       List.copyOf(transfers.values()).forEach(this::advance);
     }
     return this;
@@ -182,18 +179,16 @@ final class FillingCluster {
 
   /** A primary refuses at its limit, and a backup an eighth above it. */
   private void write() {
-    configurations.forEach(
-        (segment, known) -> {
-          if (rates[segment] > 0
-              && known.members().stream()
-                  .anyMatch(
-                      node -> used(node) > limit * (node.equals(known.primary()) ? 1 : 1.125))) {
-            refusedBytes += rates[segment];
+    configurations.forEach((segment, known) -> {
+      if (rates[segment] > 0
+          && known.members().stream()
+              .anyMatch(node -> used(node) > limit * (node.equals(known.primary()) ? 1 : 1.125))) {
+        refusedBytes += rates[segment];
 
-          } else {
-            sizes[segment] += rates[segment];
-          }
-        });
+      } else {
+        sizes[segment] += rates[segment];
+      }
+    });
   }
 
   private void deliver(NodeId from, NodeId to, MigrationMessage message) {
@@ -256,22 +251,20 @@ final class FillingCluster {
     Configuration next =
         former.withMembers(request.placement().primary(), request.placement().members());
     configurations.put(next.segment(), next);
-    balancers.forEach(
-        (node, balancer) -> {
-          if (former.hasMember(node) || next.hasMember(node)) {
-            balancer.adopted(former, next, nanos(), millis());
-          }
-        });
+    balancers.forEach((node, balancer) -> {
+      if (former.hasMember(node) || next.hasMember(node)) {
+        balancer.adopted(former, next, nanos(), millis());
+      }
+    });
   }
 
   private SortedMap<Integer, MigrationRequest> structural() {
     TreeMap<Integer, MigrationRequest> all = new TreeMap<>();
-    configurations.forEach(
-        (segment, known) ->
-            all.put(
-                segment,
-                new MigrationRequest(
-                    new Placement<>(known.primary(), known.members()), MoveKind.FILL, 0)));
+    configurations.forEach((segment, known) ->
+        all.put(
+            segment,
+            new MigrationRequest(
+                new Placement<>(known.primary(), known.members()), MoveKind.FILL, 0)));
     return all;
   }
 
@@ -302,20 +295,19 @@ final class FillingCluster {
     List<MoveStatus> moves =
         transfers.values().stream()
             .filter(each -> each.from.primary().equals(node))
-            .map(
-                each ->
-                    new MoveStatus(
-                        each.from.segment(),
-                        node,
-                        each.to,
-                        MoveCause.BALANCE,
-                        MovePhase.LOADING,
-                        0,
-                        each.request.bytes(),
-                        0,
-                        0,
-                        1,
-                        ""))
+            .map(each ->
+                new MoveStatus(
+                    each.from.segment(),
+                    node,
+                    each.to,
+                    MoveCause.BALANCE,
+                    MovePhase.LOADING,
+                    0,
+                    each.request.bytes(),
+                    0,
+                    0,
+                    1,
+                    ""))
             .toList();
     int primaries =
         (int) configurations.values().stream().filter(each -> each.primary().equals(node)).count();
@@ -365,22 +357,21 @@ final class FillingCluster {
 
   private List<SegmentLoad> loads(NodeId node) {
     return held(node).stream()
-        .map(
-            segment -> {
-              Resources bytes = new Resources(0, sizes[segment], sizes[segment], 0);
-              SegmentUse use = new SegmentUse(Demand.NONE, bytes, bytes);
-              return new SegmentLoad(
-                  segment,
-                  configurations.get(segment).primary().equals(node),
-                  1,
-                  (long) sizes[segment],
-                  KeyShares.NONE,
-                  0,
-                  List.of(),
-                  use,
-                  use,
-                  List.of());
-            })
+        .map(segment -> {
+          Resources bytes = new Resources(0, sizes[segment], sizes[segment], 0);
+          SegmentUse use = new SegmentUse(Demand.NONE, bytes, bytes);
+          return new SegmentLoad(
+              segment,
+              configurations.get(segment).primary().equals(node),
+              1,
+              (long) sizes[segment],
+              KeyShares.NONE,
+              0,
+              List.of(),
+              use,
+              use,
+              List.of());
+        })
         .toList();
   }
 

@@ -43,10 +43,9 @@ final class LoopReliefTest extends BalancerFixture {
   }
 
   private void assertNoLoopIsFull() {
-    world.nodes.forEach(
-        node ->
-            assertTrue(
-                LoopLoad.busiest(world.loops(node)) <= THRESHOLD, node + ": " + world.loops(node)));
+    world.nodes.forEach(node ->
+        assertTrue(
+            LoopLoad.busiest(world.loops(node)) <= THRESHOLD, node + ": " + world.loops(node)));
   }
 
   @ParameterizedTest

@@ -72,16 +72,14 @@ class OverloadReliefTest extends BalancerFixture {
 
   private void refuse(MoveKind kind, int node) {
     pending(world, kind)
-        .forEach(
-            (segment, wanted) ->
-                balancer.happened(
-                    new MoveEvent.Refused(
-                        new MoveView(
-                            world.configurations.get(segment), wanted, ids(node), true, 1, ""),
-                        id(node),
-                        "too slow"),
-                    nowMillis * 1_000_000,
-                    nowMillis));
+        .forEach((segment, wanted) ->
+            balancer.happened(
+                new MoveEvent.Refused(
+                    new MoveView(world.configurations.get(segment), wanted, ids(node), true, 1, ""),
+                    id(node),
+                    "too slow"),
+                nowMillis * 1_000_000,
+                nowMillis));
   }
 
   @Test

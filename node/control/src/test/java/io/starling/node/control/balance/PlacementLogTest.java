@@ -60,19 +60,17 @@ class PlacementLogTest {
   private void run() {
     List<SegmentSnapshot> segments =
         configurations.all().stream()
-            .map(
-                each ->
-                    new SegmentSnapshot(
-                        each, true, true, true, true, true, false, false, 0, 0, 0, List.of(),
-                        List.of(), null))
+            .map(each ->
+                new SegmentSnapshot(
+                    each, true, true, true, true, true, false, false, 0, 0, 0, List.of(), List.of(),
+                    null))
             .toList();
     for (int round = 0; round < 20; round++) {
       TreeMap<Integer, MigrationRequest> required = new TreeMap<>();
       placement
           .run(++second * 1_000_000_000)
-          .forEach(
-              (segment, target) ->
-                  required.put(segment, new MigrationRequest(target, MoveKind.FILL, 0)));
+          .forEach((segment, target) ->
+              required.put(segment, new MigrationRequest(target, MoveKind.FILL, 0)));
       placementLog.observe(segments, required, 0);
     }
   }

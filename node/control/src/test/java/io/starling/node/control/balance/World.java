@@ -131,12 +131,11 @@ final class World {
   /** Where everything is, as the placement rule would leave it. */
   SortedMap<Integer, MigrationRequest> structural() {
     TreeMap<Integer, MigrationRequest> all = new TreeMap<>();
-    configurations.forEach(
-        (segment, known) ->
-            all.put(
-                segment,
-                new MigrationRequest(
-                    new Placement<>(known.primary(), known.members()), MoveKind.FILL, 1000)));
+    configurations.forEach((segment, known) ->
+        all.put(
+            segment,
+            new MigrationRequest(
+                new Placement<>(known.primary(), known.members()), MoveKind.FILL, 1000)));
     return all;
   }
 
@@ -159,13 +158,12 @@ final class World {
 
   private SortedMap<Integer, List<NodeId>> equalMembers() {
     TreeMap<Integer, List<NodeId>> equal = new TreeMap<>();
-    configurations.forEach(
-        (segment, known) ->
-            equal.put(
-                segment,
-                known.othersThan(known.primary()).stream()
-                    .filter(node -> !behind.contains(node))
-                    .toList()));
+    configurations.forEach((segment, known) ->
+        equal.put(
+            segment,
+            known.othersThan(known.primary()).stream()
+                .filter(node -> !behind.contains(node))
+                .toList()));
     return equal;
   }
 
@@ -274,22 +272,21 @@ final class World {
 
   private NodeLoad own(NodeId self) {
     List<SegmentLoad> segments = new ArrayList<>();
-    configurations.forEach(
-        (segment, known) -> {
-          if (known.hasMember(self)) {
-            boolean leads = known.primary().equals(self);
-            Resources nothing =
-                new Resources(backupShare * cores.getOrDefault(segment, 0.0), 1000, 1000, 0);
-            Resources all = new Resources(cores.getOrDefault(segment, 0.0), 1000, 1000, 0);
-            SegmentUse use = use(leads ? all : nothing, nothing, diskIoOf(segment, false));
-            List<Integer> together = coAccessed.getOrDefault(segment, List.of());
-            Resources then = new Resources(ahead(segment), 1000, 1000, 0);
-            SegmentUse ahead = use(leads ? then : nothing, nothing, diskIoOf(segment, true));
-            segments.add(
-                new SegmentLoad(
-                    segment, leads, 1, 1000, keyShares, risk, together, use, use, List.of(ahead)));
-          }
-        });
+    configurations.forEach((segment, known) -> {
+      if (known.hasMember(self)) {
+        boolean leads = known.primary().equals(self);
+        Resources nothing =
+            new Resources(backupShare * cores.getOrDefault(segment, 0.0), 1000, 1000, 0);
+        Resources all = new Resources(cores.getOrDefault(segment, 0.0), 1000, 1000, 0);
+        SegmentUse use = use(leads ? all : nothing, nothing, diskIoOf(segment, false));
+        List<Integer> together = coAccessed.getOrDefault(segment, List.of());
+        Resources then = new Resources(ahead(segment), 1000, 1000, 0);
+        SegmentUse ahead = use(leads ? then : nothing, nothing, diskIoOf(segment, true));
+        segments.add(
+            new SegmentLoad(
+                segment, leads, 1, 1000, keyShares, risk, together, use, use, List.of(ahead)));
+      }
+    });
     return new NodeLoad(
         capacity(self),
         Resources.NONE,

@@ -59,13 +59,12 @@ class ClientBalancerTest {
 
     List<ClientLoad> loads() {
       return IntStream.range(0, 3)
-          .mapToObj(
-              n ->
-                  new ClientLoad(
-                      id(n),
-                      1,
-                      Math.min(1, COST * (rateOf(n) + served()) + (n == 0 ? 0 : otherWork)),
-                      rateOf(n)))
+          .mapToObj(n ->
+              new ClientLoad(
+                  id(n),
+                  1,
+                  Math.min(1, COST * (rateOf(n) + served()) + (n == 0 ? 0 : otherWork)),
+                  rateOf(n)))
           .toList();
     }
 
@@ -92,11 +91,10 @@ class ClientBalancerTest {
         movedAtSeconds.add(second);
       }
       if (clientsFollow) {
-        targets.forEach(
-            (index, to) -> {
-              nodeOf[own[index]] = (int) to.high();
-              moves[own[index]]++;
-            });
+        targets.forEach((index, to) -> {
+          nodeOf[own[index]] = (int) to.high();
+          moves[own[index]]++;
+        });
       }
     }
 

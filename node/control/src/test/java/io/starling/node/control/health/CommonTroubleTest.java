@@ -37,24 +37,21 @@ class CommonTroubleTest {
   /** Lets a second pass; answers the nodes that leave. */
   private List<NodeId> pass(int... diskMillis) {
     List<NodeStatus> now = new ArrayList<>();
-    watches.forEach(
-        (node, watch) -> {
-          int millis = diskMillis[(int) node.low() - 1];
-          watch.observe(
-              new NodeHealth(Waits.NONE, 0, 0.3, 0, millis, 0, 0.4, 5, 0), PastFailures.NONE);
-          HealthReport health = watch.own();
-          now.add(Neighbours.status(node, new Stamp(1, second), NodeLifecycle.STAYS, health));
-        });
+    watches.forEach((node, watch) -> {
+      int millis = diskMillis[(int) node.low() - 1];
+      watch.observe(new NodeHealth(Waits.NONE, 0, 0.3, 0, millis, 0, 0.4, 5, 0), PastFailures.NONE);
+      HealthReport health = watch.own();
+      now.add(Neighbours.status(node, new Stamp(1, second), NodeLifecycle.STAYS, health));
+    });
     told.add(now);
     List<NodeStatus> heard = told.get(Math.max(0, second - SECONDS_OF_NEWS));
     second++;
     return watches.entrySet().stream()
-        .filter(
-            each ->
-                each.getValue()
-                    .evacuee(heard, List.of(), Neighbours.BEGIN + second)
-                    .filter(each.getKey()::equals)
-                    .isPresent())
+        .filter(each ->
+            each.getValue()
+                .evacuee(heard, List.of(), Neighbours.BEGIN + second)
+                .filter(each.getKey()::equals)
+                .isPresent())
         .map(each -> each.getKey())
         .toList();
   }

@@ -31,13 +31,12 @@ class EvacuationTest {
   private static Optional<NodeId> evacueeBeside(HealthReport second) {
     List<NodeStatus> statuses =
         IntStream.rangeClosed(1, 6)
-            .mapToObj(
-                n ->
-                    Neighbours.status(
-                        id(n),
-                        new Stamp(1, 1),
-                        n == 1 ? NodeLifecycle.AILS : NodeLifecycle.STAYS,
-                        n == 1 ? AT_RISK : HealthReport.SOUND))
+            .mapToObj(n ->
+                Neighbours.status(
+                    id(n),
+                    new Stamp(1, 1),
+                    n == 1 ? NodeLifecycle.AILS : NodeLifecycle.STAYS,
+                    n == 1 ? AT_RISK : HealthReport.SOUND))
             .toList();
     return new Evacuation(id(2), 3).evacuee(second, statuses, List.of());
   }

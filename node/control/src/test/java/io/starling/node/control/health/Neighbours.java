@@ -104,13 +104,12 @@ final class Neighbours {
 
   private List<NodeStatus> statuses() {
     List<NodeStatus> statuses = new ArrayList<>();
-    incarnations.forEach(
-        (node, incarnation) -> {
-          if (!away.contains(node)) {
-            HealthReport health = told.getOrDefault(node, HealthReport.SOUND);
-            statuses.add(status(node, new Stamp(incarnation, second), leave(node), health));
-          }
-        });
+    incarnations.forEach((node, incarnation) -> {
+      if (!away.contains(node)) {
+        HealthReport health = told.getOrDefault(node, HealthReport.SOUND);
+        statuses.add(status(node, new Stamp(incarnation, second), leave(node), health));
+      }
+    });
     return statuses;
   }
 

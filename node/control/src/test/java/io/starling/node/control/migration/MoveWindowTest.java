@@ -195,9 +195,8 @@ class MoveWindowTest {
   void rolesThatFillANodeTakeTurnsAndThoseOfALeavingNodeDoNot() {
     clients.waitingAt.add(id(1));
     Placement<NodeId> passed = new Placement<>(id(2), ids(1, 2, 3));
-    wants.replaceAll(
-        (segment, old) ->
-            new MigrationRequest(passed, segment < 100 ? MoveKind.SPREAD : MoveKind.DRAIN, BYTES));
+    wants.replaceAll((segment, old) ->
+        new MigrationRequest(passed, segment < 100 ? MoveKind.SPREAD : MoveKind.DRAIN, BYTES));
     run(1_000, false);
     assertEquals(
         IntStream.range(0, SEGMENTS).filter(each -> each == 0 || each >= 100).boxed().toList(),

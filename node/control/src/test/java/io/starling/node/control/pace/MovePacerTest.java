@@ -247,21 +247,19 @@ class MovePacerTest {
     PaceSample sample =
         new PaceSample(1, rate, true, true, 2, 0, new PaceSample.Delays(1, 0, 0, 0));
     rate = Double.POSITIVE_INFINITY;
-    pacers.forEach(
-        (node, pacer) -> {
-          PaceLimits limits =
-              new PaceLimits(0, node.equals(TARGET) ? targetCeiling : 1e9, Duration.ofSeconds(DUE));
-          rate = Math.min(rate, pacer.next(sample, limits));
-          PaceView view = view(node);
-          pacer.plan(view, limits);
-          reports.put(
-              node,
-              report(
-                  NodeLifecycle.STAYS,
-                  LoadReport.UNKNOWN,
-                  new MovesReport(
-                      view.progress(), 0, 0, 0, 0, false, pacer.report(limits, false))));
-        });
+    pacers.forEach((node, pacer) -> {
+      PaceLimits limits =
+          new PaceLimits(0, node.equals(TARGET) ? targetCeiling : 1e9, Duration.ofSeconds(DUE));
+      rate = Math.min(rate, pacer.next(sample, limits));
+      PaceView view = view(node);
+      pacer.plan(view, limits);
+      reports.put(
+          node,
+          report(
+              NodeLifecycle.STAYS,
+              LoadReport.UNKNOWN,
+              new MovesReport(view.progress(), 0, 0, 0, 0, false, pacer.report(limits, false))));
+    });
   }
 
   private PaceView view(NodeId node) {

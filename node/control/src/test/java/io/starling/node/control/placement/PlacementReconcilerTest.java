@@ -165,9 +165,8 @@ class PlacementReconcilerTest {
     run(3);
     run(64);
     aim.values().forEach(p -> assertTrue(p.members().contains(id(2))));
-    aim.forEach(
-        (segment, p) ->
-            configurations.learned(new Configuration(segment, 2, p.primary(), p.members())));
+    aim.forEach((segment, p) ->
+        configurations.learned(new Configuration(segment, 2, p.primary(), p.members())));
     run(65);
     aim.values().forEach(p -> assertEquals(List.of(id(1), id(4), id(5)), p.members()));
   }

@@ -31,20 +31,19 @@ class PreparationTest {
       int nodes, int segments, double primaryCores, double backupCores) {
     List<NodeView<NodeId>> views =
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(
-                i ->
-                    new NodeView<>(
-                        node(i),
-                        "zone " + i,
-                        new ResourceVector(1, 0, 1e12, 0, 0),
-                        ResourceVector.ZERO,
-                        1e12,
-                        true,
-                        false,
-                        0,
-                        0,
-                        0,
-                        0))
+            .mapToObj(i ->
+                new NodeView<>(
+                    node(i),
+                    "zone " + i,
+                    new ResourceVector(1, 0, 1e12, 0, 0),
+                    ResourceVector.ZERO,
+                    1e12,
+                    true,
+                    false,
+                    0,
+                    0,
+                    0,
+                    0))
             .toList();
     List<NodeId> members = views.stream().limit(3).map(NodeView::id).toList();
     Cores each = new Cores(primaryCores / segments, backupCores / segments);

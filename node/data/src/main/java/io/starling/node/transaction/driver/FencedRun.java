@@ -106,13 +106,12 @@ final class FencedRun extends LockingRun {
                 boolean due = driver().nanos() - renewedNanos >= RENEWAL_NANOS;
                 if (due) {
                   attempt.sendAll(
-                      toAll(
-                          step ->
-                              step.setLock(
-                                  Lock.newBuilder()
-                                      .setFence(true)
-                                      .setHoldMillis(HOLD_MILLIS)
-                                      .setLayoutVersion(reads().layout().version()))),
+                      toAll(step ->
+                          step.setLock(
+                              Lock.newBuilder()
+                                  .setFence(true)
+                                  .setHoldMillis(HOLD_MILLIS)
+                                  .setLayoutVersion(reads().layout().version()))),
                       ignored -> {});
                 }
                 renewLater(attempt, due ? driver().nanos() : renewedNanos);
@@ -122,9 +121,8 @@ final class FencedRun extends LockingRun {
 
   private List<SegmentRequest> toAll(UnaryOperator<Step.Builder> kind) {
     return reads().segments().stream()
-        .map(
-            segment ->
-                sender().read(segment, kind.apply(sender().step(reads().of(segment).grant()))))
+        .map(segment ->
+            sender().read(segment, kind.apply(sender().step(reads().of(segment).grant()))))
         .toList();
   }
 

@@ -42,12 +42,9 @@ final class InstantRun extends LockingRun {
         Release.newBuilder().setLast(Steps.invocation(0, transaction().arguments())).build();
     List<SegmentRequest> requests =
         reads().segments().stream()
-            .map(
-                segment ->
-                    sender()
-                        .read(
-                            segment,
-                            sender().step(reads().of(segment).grant()).setRelease(release)))
+            .map(segment ->
+                sender()
+                    .read(segment, sender().step(reads().of(segment).grant()).setRelease(release)))
             .toList();
     sender()
         .sendAll(

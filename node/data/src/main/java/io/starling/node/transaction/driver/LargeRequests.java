@@ -55,25 +55,23 @@ final class LargeRequests {
     WorkerHost host = new WorkerHost(loop, worker, memory, random.nextLong());
     TransactionRunner.Listener inLoop =
         (reply, segments) ->
-            worker.inLoop(
-                () -> {
-                  running.remove(host);
-                  try {
-                    listener.finished(reply, segments);
-                  } finally {
-                    worker.execute(host::release);
-                  }
-                });
+            worker.inLoop(() -> {
+              running.remove(host);
+              try {
+                listener.finished(reply, segments);
+              } finally {
+                worker.execute(host::release);
+              }
+            });
     loop.counters().large().increment();
     LargeRun run = new LargeRun(host, workers.settings(), command, transaction, seed, inLoop);
     memory.acquire(
         workers.settings().firstShareBytes(),
         () ->
-            worker.execute(
-                () -> {
-                  worker.inLoop(() -> started(host));
-                  host.execute(run, run::start);
-                }));
+            worker.execute(() -> {
+              worker.inLoop(() -> started(host));
+              host.execute(run, run::start);
+            }));
   }
 
   private void started(WorkerHost host) {

@@ -193,12 +193,11 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
     TransactionRun next = again(abandon());
     // The next task runs when the evaluation has let go of its memory.
     worker()
-        .execute(
-            () ->
-                host.memory()
-                    .acquire(
-                        needed + needed / 2,
-                        () -> worker().execute(() -> host.execute(next, next::start))));
+        .execute(() ->
+            host.memory()
+                .acquire(
+                    needed + needed / 2,
+                    () -> worker().execute(() -> host.execute(next, next::start))));
     return false;
   }
 

@@ -27,12 +27,11 @@ record SeparateCommits(TransactionDriver driver, LoopRun attempt, Evaluated resu
     List<SegmentRequest> steps = new ArrayList<>();
     result
         .changes()
-        .forEach(
-            (segment, changes) -> {
-              Step.Builder step = sender.step(attempt.reads().of(segment).grant());
-              step.setDecide(Decide.newBuilder().setChanges(changes.get()));
-              steps.add(sender.write(segment, step, Access.GROW));
-            });
+        .forEach((segment, changes) -> {
+          Step.Builder step = sender.step(attempt.reads().of(segment).grant());
+          step.setDecide(Decide.newBuilder().setChanges(changes.get()));
+          steps.add(sender.write(segment, step, Access.GROW));
+        });
     sender.sendAll(steps, this::answered);
   }
 
@@ -56,10 +55,8 @@ record SeparateCommits(TransactionDriver driver, LoopRun attempt, Evaluated resu
         .services()
         .publish(
             result.effects().stream()
-                .filter(
-                    effect ->
-                        effect instanceof Effect.KeyEvent event
-                            && isApplied.test(event.key().bytes()))
+                .filter(effect ->
+                    effect instanceof Effect.KeyEvent event && isApplied.test(event.key().bytes()))
                 .toList(),
             null);
     if (unknown == null) {

@@ -143,13 +143,11 @@ public final class TransactionRecovery {
 
   private void settleAll() {
     groupBy(dueCommitRecords(), commit -> commit.record().peer())
-        .forEach(
-            (participant, commits) -> {
-              if (settling.size() < REQUESTS_MAX && settling.add(participant)) {
-                settle(
-                    participant, commits.subList(0, Math.min(commits.size(), SETTLED_AT_ONCE_MAX)));
-              }
-            });
+        .forEach((participant, commits) -> {
+          if (settling.size() < REQUESTS_MAX && settling.add(participant)) {
+            settle(participant, commits.subList(0, Math.min(commits.size(), SETTLED_AT_ONCE_MAX)));
+          }
+        });
   }
 
   /**
@@ -197,11 +195,8 @@ public final class TransactionRecovery {
   private static SortedMap<Integer, List<Stored>> groupBy(
       List<Stored> all, ToIntFunction<Stored> segment) {
     SortedMap<Integer, List<Stored>> groups = new TreeMap<>();
-    all.forEach(
-        each ->
-            groups
-                .computeIfAbsent(segment.applyAsInt(each), unused -> new ArrayList<>())
-                .add(each));
+    all.forEach(each ->
+        groups.computeIfAbsent(segment.applyAsInt(each), unused -> new ArrayList<>()).add(each));
     return groups;
   }
 }

@@ -78,10 +78,9 @@ final class WorkerHost implements RunHost {
   public StepSender newAttempt(WriteLevel level) {
     SegmentRouter router =
         (request, receiver) ->
-            worker.inLoop(
-                () ->
-                    loop.router()
-                        .submit(request, reply -> worker.execute(() -> receiver.receive(reply))));
+            worker.inLoop(() ->
+                loop.router()
+                    .submit(request, reply -> worker.execute(() -> receiver.receive(reply))));
     return new StepSender(router, new TransactionId(id, ++attempts), level);
   }
 

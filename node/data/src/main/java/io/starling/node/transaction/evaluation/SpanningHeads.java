@@ -179,13 +179,12 @@ final class SpanningHeads {
   void forEachChange(int segment, int space, ChangeVisitor visitor) {
     budget.charge(writtenIn(segment).headCount());
     writtenIn(segment)
-        .forEach(
-            (name, entry) -> {
-              if (name.database() == space) {
-                visitor.visit(
-                    name.key(), storedHeader(segment, name), entry.isTombstone() ? null : entry);
-              }
-            });
+        .forEach((name, entry) -> {
+          if (name.database() == space) {
+            visitor.visit(
+                name.key(), storedHeader(segment, name), entry.isTombstone() ? null : entry);
+          }
+        });
   }
 
   private HeadTable writtenIn(int segment) {
@@ -197,9 +196,8 @@ final class SpanningHeads {
     long[] bytes = {0};
     for (int segment : reads.segments()) {
       writtenIn(segment)
-          .forEach(
-              (name, entry) ->
-                  bytes[0] += Footprint.of(name.key(), entry) - storedBytes(segment, name));
+          .forEach((name, entry) ->
+              bytes[0] += Footprint.of(name.key(), entry) - storedBytes(segment, name));
     }
     return bytes[0];
   }
@@ -225,15 +223,14 @@ final class SpanningHeads {
   /** Shows the changes of keys that come before the database changes, or after them. */
   void export(int segment, boolean afterFlush, Exporter exporter) {
     writtenIn(segment)
-        .forEach(
-            (name, entry) -> {
-              Entry head = entry.isTombstone() ? null : entry;
-              int database = spaces.databaseOf(name.database());
-              if (!afterFlush && isStored(name.database())) {
-                exporter.export(name, head);
-              } else if (afterFlush && !isStored(name.database()) && database >= 0) {
-                exporter.export(new DatabaseKey(database, name.key()), head);
-              }
-            });
+        .forEach((name, entry) -> {
+          Entry head = entry.isTombstone() ? null : entry;
+          int database = spaces.databaseOf(name.database());
+          if (!afterFlush && isStored(name.database())) {
+            exporter.export(name, head);
+          } else if (afterFlush && !isStored(name.database()) && database >= 0) {
+            exporter.export(new DatabaseKey(database, name.key()), head);
+          }
+        });
   }
 }

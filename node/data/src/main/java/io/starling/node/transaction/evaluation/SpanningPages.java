@@ -83,9 +83,8 @@ final class SpanningPages implements TransactionPages {
         value = PageExtent.withFile(value, origin.extent().file());
         written
             .subMap(new PageId(extent.file(), 0), new PageId(extent.file() + 1, 0))
-            .forEach(
-                (page, content) ->
-                    change.addPages(Steps.page(0, page.number(), content.orElse(null))));
+            .forEach((page, content) ->
+                change.addPages(Steps.page(0, page.number(), content.orElse(null))));
       } else {
         exportFile(extent, change.setNewFile(true));
       }

@@ -139,13 +139,11 @@ final class WorkerPages implements TransactionPages {
     Origin origin = Objects.requireNonNull(file.origin);
     List<Page> names =
         numbers.stream().map(number -> Steps.page(origin.extent().file(), number, null)).toList();
-    budget.waitFor(
-        () -> {
-          for (Page page : host.fetch(origin.segment(), names)) {
-            visitor.visit(
-                page.getNumber(), page.hasContent() ? page.getContent().toByteArray() : null);
-          }
-        });
+    budget.waitFor(() -> {
+      for (Page page : host.fetch(origin.segment(), names)) {
+        visitor.visit(page.getNumber(), page.hasContent() ? page.getContent().toByteArray() : null);
+      }
+    });
   }
 
   @Override

@@ -102,9 +102,8 @@ public final class LockQueue {
       byConnection.computeIfAbsent(request.connection(), unused -> new ArrayDeque<>()).add(wait);
     }
     wait.claims()
-        .forEach(
-            key ->
-                ticketsByClaim.computeIfAbsent(key, unused -> new TreeSet<>()).add(wait.ticket()));
+        .forEach(key ->
+            ticketsByClaim.computeIfAbsent(key, unused -> new TreeSet<>()).add(wait.ticket()));
   }
 
   /** Whether a request that came before this one waits for a key. */
@@ -116,9 +115,8 @@ public final class LockQueue {
   /** Whether a request that came before this one waits for a key that no large request holds. */
   boolean hasClaimBefore(LockWait wait) {
     return ticketsByClaim.entrySet().stream()
-        .anyMatch(
-            claim ->
-                claim.getValue().first() < wait.ticket() && !locks.isLockedByLarge(claim.getKey()));
+        .anyMatch(claim ->
+            claim.getValue().first() < wait.ticket() && !locks.isLockedByLarge(claim.getKey()));
   }
 
   /** Counts the evaluation of a resubmitted request, stopped or not. */

@@ -83,13 +83,12 @@ public final class MemberTable {
 
   /** Keeps the members whose index passes a test. */
   public void retain(IntPredicate wanted) {
-    forEachIndex(
-        index -> {
-          if (!wanted.test(index)) {
-            removed.set(index);
-            size--;
-          }
-        });
+    forEachIndex(index -> {
+      if (!wanted.test(index)) {
+        removed.set(index);
+        size--;
+      }
+    });
   }
 
   /** Takes O(size), and a step for every 64 removed members. */

@@ -47,18 +47,16 @@ final class StagedValue {
   }
 
   void append(long position, RdbInput piece) {
-    inStaging(
-        () -> {
-          if (position > progress.parts()
-              || (progress.parts() > 0 && view.header(valueKey) == null)) {
-            throw new RefusedException(
-                "earlier pieces of the value are missing; they may have been evicted or flushed, or have expired");
-          }
-          ValueLoader loader = new ValueLoader(view, valueKey);
-          progress.apply(position, piece, loader);
-          RdbException.require(loader.save(deadline()), "a value is empty");
-          view.set(progressKey, progress.encode(), deadline());
-        });
+    inStaging(() -> {
+      if (position > progress.parts() || (progress.parts() > 0 && view.header(valueKey) == null)) {
+        throw new RefusedException(
+            "earlier pieces of the value are missing; they may have been evicted or flushed, or have expired");
+      }
+      ValueLoader loader = new ValueLoader(view, valueKey);
+      progress.apply(position, piece, loader);
+      RdbException.require(loader.save(deadline()), "a value is empty");
+      view.set(progressKey, progress.encode(), deadline());
+    });
   }
 
   /** Moves the head to a client's key. The pages stay. */
@@ -74,19 +72,17 @@ final class StagedValue {
   /** Keeps only the outcome, for pieces that are sent again. */
   void close(Outcome outcome) {
     progress.close(outcome);
-    inStaging(
-        () -> {
-          view.delete(valueKey);
-          view.set(progressKey, progress.encode(), deadline());
-        });
+    inStaging(() -> {
+      view.delete(valueKey);
+      view.set(progressKey, progress.encode(), deadline());
+    });
   }
 
   void discard() {
-    inStaging(
-        () -> {
-          view.delete(valueKey);
-          view.delete(progressKey);
-        });
+    inStaging(() -> {
+      view.delete(valueKey);
+      view.delete(progressKey);
+    });
   }
 
   private long deadline() {

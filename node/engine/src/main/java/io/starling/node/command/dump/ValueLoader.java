@@ -80,12 +80,11 @@ public final class ValueLoader implements Consumer<ValuePart> {
 
   /** Lets an input have elements longer than an entry, as far as the view allows them. */
   static RdbInput admitLongElements(SegmentView view, RdbInput in) {
-    return in.withLongElements(
-        length -> {
-          view.checkValue(length);
-          // The element, and its copy as a key.
-          HeldBytes.checkRoom(view, 2 * length);
-        });
+    return in.withLongElements(length -> {
+      view.checkValue(length);
+      // The element, and its copy as a key.
+      HeldBytes.checkRoom(view, 2 * length);
+    });
   }
 
   @Override

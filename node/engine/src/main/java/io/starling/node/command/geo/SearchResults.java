@@ -131,10 +131,8 @@ final class SearchResults {
   Reply store(Key key, boolean distancesAsScores, String event) {
     SortedSetValue target = SortedSetValue.replacing(view, key);
     ItemBuffer members = new ItemBuffer(view);
-    forEach(
-        match ->
-            members.addScored(
-                match.member(), distancesAsScores ? match.distance() : match.score()));
+    forEach(match ->
+        members.addScored(match.member(), distancesAsScores ? match.distance() : match.score()));
     SortedSetWriter.fill(target, members);
     target.save(view, event);
     return Reply.number(target.size());
@@ -142,14 +140,13 @@ final class SearchResults {
 
   Reply toReply() {
     ReplyList items = new ReplyList(view);
-    forEach(
-        match -> {
-          if (hasDetails()) {
-            items.add(details(match), match.member().length + DETAIL_BYTES);
-          } else {
-            items.add(match.member());
-          }
-        });
+    forEach(match -> {
+      if (hasDetails()) {
+        items.add(details(match), match.member().length + DETAIL_BYTES);
+      } else {
+        items.add(match.member());
+      }
+    });
     return items.toArray();
   }
 

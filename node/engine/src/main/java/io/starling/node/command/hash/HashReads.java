@@ -57,11 +57,10 @@ final class HashReads {
   static Reply hgetall(SegmentView view, List<byte[]> arguments) {
     HashValue hash = read(view, arguments);
     ReplyList pairs = new ReplyList(view, 2L * hash.size());
-    hash.forEach(
-        field -> {
-          pairs.add(hash.fields().keyAt(field));
-          pairs.add(field.value());
-        });
+    hash.forEach(field -> {
+      pairs.add(hash.fields().keyAt(field));
+      pairs.add(field.value());
+    });
     return pairs.toMap();
   }
 

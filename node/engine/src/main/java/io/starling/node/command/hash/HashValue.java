@@ -72,11 +72,10 @@ public final class HashValue {
     FieldDeadlines deadlines = value.fieldDeadlines();
     hash.expired = deadlines == null ? 0 : value.size() - deadlines.fields();
     visitor.accept(new ValuePart.Start(ValueType.HASH, hash.size()));
-    hash.forEach(
-        item -> {
-          byte[] name = hash.fields.keyAt(item);
-          visitor.accept(new ValuePart.HashField(name, item.value(), hash.deadlineOf(name)));
-        });
+    hash.forEach(item -> {
+      byte[] name = hash.fields.keyAt(item);
+      visitor.accept(new ValuePart.HashField(name, item.value(), hash.deadlineOf(name)));
+    });
   }
 
   private static HashValue open(PagedValue value, int toReclaim) {

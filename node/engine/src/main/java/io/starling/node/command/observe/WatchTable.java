@@ -70,13 +70,12 @@ public final class WatchTable {
     }
     watch.renewedNanos = nanos.getAsLong();
     watches.putLast(token, watch);
-    keys.forEach(
-        (key, exists) -> {
-          if (watch.existed.putIfAbsent(key, exists) == null) {
-            tokensByKey.computeIfAbsent(key, unused -> new LinkedHashSet<>()).add(token);
-            bytes += key.observedBytes();
-          }
-        });
+    keys.forEach((key, exists) -> {
+      if (watch.existed.putIfAbsent(key, exists) == null) {
+        tokensByKey.computeIfAbsent(key, unused -> new LinkedHashSet<>()).add(token);
+        bytes += key.observedBytes();
+      }
+    });
     if (bytes > BYTES_MAX) {
       close(token);
       throw new RefusedException(ErrorCode.BUSY, "too many keys of this segment are watched");
@@ -136,14 +135,12 @@ public final class WatchTable {
   /** The databases of a bit mask were flushed or swapped. A key that stays absent is unchanged. */
   public void replaced(int databases, Predicate<DatabaseKey> exists) {
     List<String> ended = new ArrayList<>();
-    watches.forEach(
-        (token, watch) ->
-            watch.existed.forEach(
-                (key, existed) -> {
-                  if (key.isIn(databases) && (existed || exists.test(key))) {
-                    ended.add(token);
-                  }
-                }));
+    watches.forEach((token, watch) ->
+        watch.existed.forEach((key, existed) -> {
+          if (key.isIn(databases) && (existed || exists.test(key))) {
+            ended.add(token);
+          }
+        }));
     ended.forEach(this::close);
   }
 

@@ -122,12 +122,11 @@ public final class Sequence {
   /** The parts of the trees that hold {@code count} existing elements, from a rank on. */
   public List<TreeSlice> slices(int rank, int count) {
     return partsFrom(true).stream()
-        .map(
-            part ->
-                new TreeSlice(
-                    part,
-                    Math.clamp(rank - startOf(part), 0, part.size()),
-                    Math.clamp(rank + count - startOf(part), 0, part.size())))
+        .map(part ->
+            new TreeSlice(
+                part,
+                Math.clamp(rank - startOf(part), 0, part.size()),
+                Math.clamp(rank + count - startOf(part), 0, part.size())))
         .toList();
   }
 

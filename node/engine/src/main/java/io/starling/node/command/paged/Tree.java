@@ -194,11 +194,10 @@ public final class Tree {
       }
       replaceLeaf(first, TreeNode.EMPTY);
     }
-    items.forEach(
-        (key, value) -> {
-          Cursor end = at(size);
-          replaceLeaf(end, end.node(0).append(TreeNode.of(0, Field.ofKey(key, file), value)));
-        });
+    items.forEach((key, value) -> {
+      Cursor end = at(size);
+      replaceLeaf(end, end.node(0).append(TreeNode.of(0, Field.ofKey(key, file), value)));
+    });
   }
 
   Cursor locate(byte[] key) {

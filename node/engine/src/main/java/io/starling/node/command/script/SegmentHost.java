@@ -159,11 +159,10 @@ final class SegmentHost implements ScriptHost {
   @Override
   public Optional<Boolean> permits(List<byte[]> arguments) {
     return Optional.ofNullable(nested.resolve(arguments))
-        .map(
-            command ->
-                command.accepts(arguments.size())
-                    && view.services()
-                        .permits(view.context().user(), command, arguments, view::charge));
+        .map(command ->
+            command.accepts(arguments.size())
+                && view.services()
+                    .permits(view.context().user(), command, arguments, view::charge));
   }
 
   @Override

@@ -117,13 +117,11 @@ enum SetOperation {
     for (int i = 0; i < sets.size(); i++) {
       boolean last = i == sets.size() - 1;
       sets.get(i)
-          .forEachKey(
-              member -> {
-                if ((last ? seen.find(member) : seen.addIfAbsent(member, 0))
-                    == MemberTable.ABSENT) {
-                  result.accept(member);
-                }
-              });
+          .forEachKey(member -> {
+            if ((last ? seen.find(member) : seen.addIfAbsent(member, 0)) == MemberTable.ABSENT) {
+              result.accept(member);
+            }
+          });
     }
   }
 
@@ -136,12 +134,11 @@ enum SetOperation {
       if (set.size() < members.size()) {
         set.forEachKey(members::remove);
       } else {
-        members.retain(
-            index -> {
-              byte[] member = members.member(index);
-              view.charge(member.length / HASHED_BYTES_PER_UNIT);
-              return !set.contains(member);
-            });
+        members.retain(index -> {
+          byte[] member = members.member(index);
+          view.charge(member.length / HASHED_BYTES_PER_UNIT);
+          return !set.contains(member);
+        });
       }
     }
     members.forEachIndex(index -> result.accept(members.member(index)));

@@ -50,9 +50,8 @@ public final class MsetRest {
     }
     List<byte[]> applied = new ArrayList<>();
     List<byte[]> rest = new ArrayList<>();
-    pairs.forEach(
-        (key, value) ->
-            Collections.addAll(isApplied.test(key.bytes()) ? applied : rest, key.bytes(), value));
+    pairs.forEach((key, value) ->
+        Collections.addAll(isApplied.test(key.bytes()) ? applied : rest, key.bytes(), value));
     return Stream.of(
             List.of(NAME.getBytes(US_ASCII), Integers.format(applied.size() / 2)), applied, rest)
         .flatMap(List::stream)

@@ -30,11 +30,10 @@ public final class CheckedReads {
   public static List<Command> internal(List<Command> forClients) {
     return CommandGroup.INTERNAL.of(
         forClients.stream()
-            .filter(
-                row ->
-                    row.is(CommandFlag.READONLY)
-                        && row.scope() instanceof BySegment scope
-                        && scope.split() != Split.REFUSED)
+            .filter(row ->
+                row.is(CommandFlag.READONLY)
+                    && row.scope() instanceof BySegment scope
+                    && scope.split() != Split.REFUSED)
             .map(CheckedReads::checked)
             .toArray(Row[]::new));
   }
@@ -52,13 +51,12 @@ public final class CheckedReads {
             .reply(read.replyExtent(), NO_TIPS);
     Shortcut shortcut = read.shortcut();
     if (shortcut != null) {
-      row.shortcut(
-          (arguments, key) -> {
-            Reply reply = shortcut.run(arguments, key);
-            return reply == null
-                ? null
-                : new Reply.Array(List.of(reply, Reply.number(key.quietNanos())));
-          });
+      row.shortcut((arguments, key) -> {
+        Reply reply = shortcut.run(arguments, key);
+        return reply == null
+            ? null
+            : new Reply.Array(List.of(reply, Reply.number(key.quietNanos())));
+      });
     }
     return read.has(BOUNDED_BY_SIZE)
         ? row.traits(BOUNDED_BY_SIZE, Trait.PART_OF_READ)

@@ -89,15 +89,14 @@ final class Operands {
   private void addAll(MemberTable result, Input input) {
     input
         .members()
-        .visit(
-            (member, score) -> {
-              double weighted = zeroIfNaN(score * input.weight());
-              int known = result.addIfAbsent(member, weighted);
-              if (known != MemberTable.ABSENT) {
-                combine(result, known, weighted);
-              }
-              return true;
-            });
+        .visit((member, score) -> {
+          double weighted = zeroIfNaN(score * input.weight());
+          int known = result.addIfAbsent(member, weighted);
+          if (known != MemberTable.ABSENT) {
+            combine(result, known, weighted);
+          }
+          return true;
+        });
   }
 
   MemberTable intersection() {
@@ -109,12 +108,11 @@ final class Operands {
       if (isWorthWalking(other.members(), result)) {
         intersectByWalk(result, other);
       } else {
-        result.retain(
-            index -> {
-              double score = lookUp(other.members(), result.member(index));
-              combine(result, index, score * other.weight());
-              return !Double.isNaN(score);
-            });
+        result.retain(index -> {
+          double score = lookUp(other.members(), result.member(index));
+          combine(result, index, score * other.weight());
+          return !Double.isNaN(score);
+        });
       }
     }
     return result;
@@ -124,15 +122,14 @@ final class Operands {
     BitSet found = new BitSet();
     other
         .members()
-        .visit(
-            (member, score) -> {
-              int index = result.find(member);
-              if (index != MemberTable.ABSENT) {
-                found.set(index);
-                combine(result, index, score * other.weight());
-              }
-              return true;
-            });
+        .visit((member, score) -> {
+          int index = result.find(member);
+          if (index != MemberTable.ABSENT) {
+            found.set(index);
+            combine(result, index, score * other.weight());
+          }
+          return true;
+        });
     result.retain(found::get);
   }
 
@@ -145,13 +142,12 @@ final class Operands {
     }
     List<Input> others = sorted.subList(1, sorted.size());
     long[] count = {0};
-    smallest.visit(
-        (member, score) -> {
-          if (others.stream().noneMatch(other -> Double.isNaN(lookUp(other.members(), member)))) {
-            count[0]++;
-          }
-          return count[0] < limit;
-        });
+    smallest.visit((member, score) -> {
+      if (others.stream().noneMatch(other -> Double.isNaN(lookUp(other.members(), member)))) {
+        count[0]++;
+      }
+      return count[0] < limit;
+    });
     return count[0];
   }
 
@@ -162,11 +158,10 @@ final class Operands {
     for (Input input : inputs.subList(1, inputs.size())) {
       ScoredMembers other = input.members();
       if (isWorthWalking(other, result)) {
-        other.visit(
-            (member, score) -> {
-              result.remove(member);
-              return true;
-            });
+        other.visit((member, score) -> {
+          result.remove(member);
+          return true;
+        });
       } else {
         result.retain(index -> Double.isNaN(lookUp(other, result.member(index))));
       }

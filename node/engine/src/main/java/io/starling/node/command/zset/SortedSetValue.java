@@ -241,11 +241,10 @@ public final class SortedSetValue implements ScoredMembers {
   private SortedSetValue successorWith(List<TreeSlice> kept) {
     SortedSetValue next = new SortedSetValue(value.successor());
     for (TreeSlice slice : kept) {
-      slice.forEach(
-          (key, empty) -> {
-            next.order.put(key, empty);
-            next.index.put(key);
-          });
+      slice.forEach((key, empty) -> {
+        next.order.put(key, empty);
+        next.index.put(key);
+      });
     }
     return next;
   }

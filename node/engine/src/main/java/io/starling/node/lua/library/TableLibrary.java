@@ -126,9 +126,8 @@ final class TableLibrary {
   private static LuaValue greatestKey(Parameters in) {
     double[] greatest = {0};
     in.table(1)
-        .forEach(
-            (key, value) ->
-                greatest[0] = Math.max(greatest[0], key instanceof LuaNumber ? key.todouble() : 0));
+        .forEach((key, value) ->
+            greatest[0] = Math.max(greatest[0], key instanceof LuaNumber ? key.todouble() : 0));
     return LuaValue.valueOf(greatest[0]);
   }
 

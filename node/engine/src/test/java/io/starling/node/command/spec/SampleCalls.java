@@ -11,13 +11,12 @@ public final class SampleCalls {
   /** The rows that Redis 7.0 has too. */
   public static final List<Command> ROWS =
       CommandTable.byId().stream()
-          .filter(
-              row ->
-                  row.description().since().compareTo("7.1") < 0
-                      && !row.name().startsWith("load")
-                      && !row.name().startsWith("sentinel")
-                      && !row.name().equals("client|levels")
-                      && !row.name().equals("client|ordering"))
+          .filter(row ->
+              row.description().since().compareTo("7.1") < 0
+                  && !row.name().startsWith("load")
+                  && !row.name().startsWith("sentinel")
+                  && !row.name().equals("client|levels")
+                  && !row.name().equals("client|ordering"))
           .toList();
 
   private static final List<String> NAMES = List.of("a1", "a2", "b1", "b2", "c", "a*");

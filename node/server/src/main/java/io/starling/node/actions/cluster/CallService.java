@@ -72,15 +72,14 @@ final class CallService {
       return;
     }
     byte[] bytes = ByteBufUtil.getBytes(payload);
-    thread.execute(
-        () -> {
-          queueSpace.release(size + TASK_BYTES);
-          try {
-            core.receive(from, CallCodec.decode(bytes));
-          } catch (IllegalArgumentException malformed) {
-            LOG.warn("Dropped a malformed message from {}: {}", from, malformed.getMessage());
-          }
-        });
+    thread.execute(() -> {
+      queueSpace.release(size + TASK_BYTES);
+      try {
+        core.receive(from, CallCodec.decode(bytes));
+      } catch (IllegalArgumentException malformed) {
+        LOG.warn("Dropped a malformed message from {}: {}", from, malformed.getMessage());
+      }
+    });
   }
 
   /** Calls a node, which may be this one. Never completes after {@link #stop}. */
@@ -88,15 +87,14 @@ final class CallService {
       Member target, PeerAction action, Map<String, String> parameters) {
     CompletableFuture<CallResult> result = new CompletableFuture<>();
     Endpoint endpoint = new Endpoint(target.nodeId(), target.incarnation());
-    thread.execute(
-        () -> {
-          core.call(endpoint, action, parameters, System.nanoTime(), result::complete);
-          var unused =
-              thread.schedule(
-                  () -> core.expire(System.nanoTime()),
-                  action.timeout().toNanos(),
-                  TimeUnit.NANOSECONDS);
-        });
+    thread.execute(() -> {
+      core.call(endpoint, action, parameters, System.nanoTime(), result::complete);
+      var unused =
+          thread.schedule(
+              () -> core.expire(System.nanoTime()),
+              action.timeout().toNanos(),
+              TimeUnit.NANOSECONDS);
+    });
     return result;
   }
 
@@ -129,12 +127,11 @@ final class CallService {
       try {
         workers
             .of(action)
-            .execute(
-                () -> {
-                  Outcome outcome = run(action, request);
-                  thread.execute(
-                      () -> core.respond(caller, request, outcome instanceof Done, outcome.text()));
-                });
+            .execute(() -> {
+              Outcome outcome = run(action, request);
+              thread.execute(
+                  () -> core.respond(caller, request, outcome instanceof Done, outcome.text()));
+            });
       } catch (RejectedExecutionException full) {
         core.respond(caller, request, false, "too many admin requests are waiting");
       }

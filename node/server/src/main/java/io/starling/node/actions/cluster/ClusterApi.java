@@ -110,14 +110,12 @@ public final class ClusterApi {
             Objects.requireNonNull(local.get("event-add")), parts, loop, calls, usableCpuShare);
     this.layout = new LayoutReports(loop.partition());
     loop.partition()
-        .findColdWith(
-            () ->
-                layoutParts()
-                    .thenApply(
-                        replies ->
-                            replies.parts().values().stream()
-                                .flatMap(part -> part.cold().stream())
-                                .toList()));
+        .findColdWith(() ->
+            layoutParts()
+                .thenApply(replies ->
+                    replies.parts().values().stream()
+                        .flatMap(part -> part.cold().stream())
+                        .toList()));
   }
 
   private CompletableFuture<ClusterCalls.Replies<LayoutReports.Part>> layoutParts() {
@@ -129,9 +127,8 @@ public final class ClusterApi {
         "layout",
         cluster ->
             layoutParts()
-                .thenApply(
-                    replies ->
-                        Snapshot.of(layout.report(replies.parts().values()), replies.missing())));
+                .thenApply(replies ->
+                    Snapshot.of(layout.report(replies.parts().values()), replies.missing())));
   }
 
   private AdminAction handler(PeerAction action) {

@@ -96,12 +96,11 @@ final class ClusterCalls {
   private CompletableFuture<CallResult> waitFor(NodeId node, CompletableFuture<CallResult> call) {
     long millis = silent.contains(node) ? SILENT_WAIT_MILLIS : WAIT_MILLIS;
     var unused =
-        call.thenAccept(
-            result -> {
-              if (result.isDone()) {
-                silent.remove(node);
-              }
-            });
+        call.thenAccept(result -> {
+          if (result.isDone()) {
+            silent.remove(node);
+          }
+        });
     return call.copy().completeOnTimeout(CallResult.NO_RESPONSE, millis, TimeUnit.MILLISECONDS);
   }
 
@@ -109,22 +108,21 @@ final class ClusterCalls {
       SortedMap<NodeId, CompletableFuture<CallResult>> calls, Class<T> type) {
     SortedMap<NodeId, T> parts = new TreeMap<>();
     List<Missing> missing = new ArrayList<>();
-    calls.forEach(
-        (node, call) -> {
-          CallResult result = call.getNow(CallResult.NO_RESPONSE);
-          if (result.status() == Status.UNKNOWN) {
-            silent.add(node);
-          }
-          if (!result.isDone()) {
-            missing.add(new Missing(node.toHex(), failure(result)));
-            return;
-          }
-          try {
-            parts.put(node, Json.read(type, result.text()));
-          } catch (IOException malformed) {
-            missing.add(new Missing(node.toHex(), "sent an unreadable answer"));
-          }
-        });
+    calls.forEach((node, call) -> {
+      CallResult result = call.getNow(CallResult.NO_RESPONSE);
+      if (result.status() == Status.UNKNOWN) {
+        silent.add(node);
+      }
+      if (!result.isDone()) {
+        missing.add(new Missing(node.toHex(), failure(result)));
+        return;
+      }
+      try {
+        parts.put(node, Json.read(type, result.text()));
+      } catch (IOException malformed) {
+        missing.add(new Missing(node.toHex(), "sent an unreadable answer"));
+      }
+    });
     return new Replies<>(parts, missing);
   }
 

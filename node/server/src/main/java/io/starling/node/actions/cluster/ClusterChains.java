@@ -44,16 +44,14 @@ final class ClusterChains {
   private static ChainSummary summary(ChainsReport part) {
     return new ChainSummary(
         part.commands().stream()
-            .map(
-                row ->
-                    Transition.ofShares(
-                        row.first(), row.second(), row.perSecond(), row.share(), row.chance()))
+            .map(row ->
+                Transition.ofShares(
+                    row.first(), row.second(), row.perSecond(), row.share(), row.chance()))
             .toList(),
         part.segments().stream()
-            .map(
-                row ->
-                    Transition.ofShares(
-                        row.first(), row.second(), row.perSecond(), row.share(), row.chance()))
+            .map(row ->
+                Transition.ofShares(
+                    row.first(), row.second(), row.perSecond(), row.share(), row.chance()))
             .toList());
   }
 

@@ -48,11 +48,10 @@ final class ClusterDimensions {
   }
 
   void start() {
-    service.start(
-        () ->
-            calls
-                .gather(calls.nodes(), PeerAction.DIMENSION_COUNTS, Map.of(), StepCounts.class)
-                .thenApply(this::usable));
+    service.start(() ->
+        calls
+            .gather(calls.nodes(), PeerAction.DIMENSION_COUNTS, Map.of(), StepCounts.class)
+            .thenApply(this::usable));
   }
 
   void stop() {
@@ -64,12 +63,11 @@ final class ClusterDimensions {
     Map<NodeId, StepCounts> usable = new TreeMap<>();
     replies
         .parts()
-        .forEach(
-            (node, part) ->
-                part.objection(patterns)
-                    .ifPresentOrElse(
-                        reason -> absent.add(new Missing(node.toHex(), reason)),
-                        () -> usable.put(node, part)));
+        .forEach((node, part) ->
+            part.objection(patterns)
+                .ifPresentOrElse(
+                    reason -> absent.add(new Missing(node.toHex(), reason)),
+                    () -> usable.put(node, part)));
     missing = absent;
     backfill.advance(calls, usable);
     return usable;

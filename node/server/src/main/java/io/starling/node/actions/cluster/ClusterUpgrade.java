@@ -159,13 +159,12 @@ final class ClusterUpgrade {
       var unused =
           calls
               .call(node, PeerAction.RAISE_LEVEL, levelParameter(level))
-              .thenAccept(
-                  result -> {
-                    if (result.isDone()) {
-                      confirmed.put(node, level);
-                    }
-                    asked.remove(node);
-                  });
+              .thenAccept(result -> {
+                if (result.isDone()) {
+                  confirmed.put(node, level);
+                }
+                asked.remove(node);
+              });
     }
   }
 

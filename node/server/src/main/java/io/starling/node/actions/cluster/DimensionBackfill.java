@@ -89,9 +89,8 @@ final class DimensionBackfill {
             parameters.getOrDefault("dimension", ""),
             parameters.getOrDefault("head", "") + parameters.getOrDefault("tail", ""));
     return service
-        .<Outcome>withTracker(
-            tracker ->
-                new Outcome.Done(Json.write(new Page(tracker.values().save(after, PAGE_SIZE)))))
+        .<Outcome>withTracker(tracker ->
+            new Outcome.Done(Json.write(new Page(tracker.values().save(after, PAGE_SIZE)))))
         .completeOnTimeout(
             new Outcome.Refused("the node is busy"), WAIT_MILLIS, TimeUnit.MILLISECONDS)
         .join();

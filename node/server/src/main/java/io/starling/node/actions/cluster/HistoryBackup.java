@@ -94,9 +94,8 @@ public final class HistoryBackup {
     await(dimensions.withTracker(tracker -> tracker.values().save()))
         .ifPresentOrElse(
             all ->
-                all.forEach(
-                    saved ->
-                        items.accept(SavedHistory.DIMENSION, Json.write(saved).getBytes(UTF_8))),
+                all.forEach(saved ->
+                    items.accept(SavedHistory.DIMENSION, Json.write(saved).getBytes(UTF_8))),
             () -> missing.accept("the history of key dimensions: the node is busy"));
     int unanswered = saveSegments(items);
     if (unanswered > 0) {
@@ -135,11 +134,10 @@ public final class HistoryBackup {
         CompletableFuture.completedFuture(Optional.empty());
     for (NodeId member : membersOf(segment)) {
       history =
-          history.thenCompose(
-              known ->
-                  failed.contains(member) || known.map(bytes -> bytes.length > 0).orElse(false)
-                      ? CompletableFuture.completedFuture(known)
-                      : ask(member, segment, failed).thenApply(answer -> answer.or(() -> known)));
+          history.thenCompose(known ->
+              failed.contains(member) || known.map(bytes -> bytes.length > 0).orElse(false)
+                  ? CompletableFuture.completedFuture(known)
+                  : ask(member, segment, failed).thenApply(answer -> answer.or(() -> known)));
     }
     return history;
   }
@@ -149,14 +147,13 @@ public final class HistoryBackup {
         .call(member, PeerAction.SEGMENT_HISTORY, Map.of("segment", Integer.toString(segment)))
         .exceptionally(failure -> CallResult.NO_RESPONSE)
         .completeOnTimeout(CallResult.NO_RESPONSE, WAIT_SECONDS, TimeUnit.SECONDS)
-        .thenApply(
-            result -> {
-              if (!result.isDone()) {
-                failed.add(member);
-                return Optional.empty();
-              }
-              return Optional.of(Base64.getDecoder().decode(result.text()));
-            });
+        .thenApply(result -> {
+          if (!result.isDone()) {
+            failed.add(member);
+            return Optional.empty();
+          }
+          return Optional.of(Base64.getDecoder().decode(result.text()));
+        });
   }
 
   /** The primary first. */
@@ -280,11 +277,10 @@ public final class HistoryBackup {
       return new Outcome.Refused("it has no key dimension " + saved.dimension());
     }
     return await(
-            dimensions.<Outcome>withTracker(
-                tracker -> {
-                  tracker.values().restore(saved, System.currentTimeMillis());
-                  return new Outcome.Done("restored");
-                }))
+            dimensions.<Outcome>withTracker(tracker -> {
+              tracker.values().restore(saved, System.currentTimeMillis());
+              return new Outcome.Done("restored");
+            }))
         .orElse(new Outcome.Refused("the node is busy, or the history is malformed"));
   }
 

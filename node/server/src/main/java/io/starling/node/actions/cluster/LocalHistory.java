@@ -59,13 +59,12 @@ final class LocalHistory implements AdminAction {
     try {
       CurveKey key =
           control
-              .submit(
-                  () ->
-                      new CurveKey(
-                          window,
-                          endMillis,
-                          segments(window, parameters),
-                          input.announcements().edition()))
+              .submit(() ->
+                  new CurveKey(
+                      window,
+                      endMillis,
+                      segments(window, parameters),
+                      input.announcements().edition()))
               .get(TURN_SECONDS_MAX, TimeUnit.SECONDS);
       Cached cached = cache.get(key);
       if (cached == null || System.nanoTime() - cached.atNanos() > LIFETIME.toNanos()) {

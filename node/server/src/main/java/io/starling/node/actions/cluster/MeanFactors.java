@@ -34,14 +34,13 @@ final class MeanFactors {
   /** The averaged events, after some others. */
   List<KnownEvent> appendedTo(List<KnownEvent> others) {
     List<KnownEvent> events = new ArrayList<>(others);
-    increases.forEach(
-        (period, increase) ->
-            events.add(
-                new KnownEvent(
-                    SegmentEvents.KIND,
-                    period.fromMillis(),
-                    period.toMillis(),
-                    Math.max(1e-6, 1 + increase / totalLoad))));
+    increases.forEach((period, increase) ->
+        events.add(
+            new KnownEvent(
+                SegmentEvents.KIND,
+                period.fromMillis(),
+                period.toMillis(),
+                Math.max(1e-6, 1 + increase / totalLoad))));
     return events;
   }
 }

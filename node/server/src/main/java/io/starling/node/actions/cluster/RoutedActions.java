@@ -56,15 +56,14 @@ record RoutedActions(ClusterCalls calls, Targets targets) {
     calls.nodes().forEach(node -> started.put(node, calls.call(node, action, Map.of())));
     List<String> failures = new ArrayList<>();
     Set<String> answers = new TreeSet<>();
-    started.forEach(
-        (node, call) -> {
-          CallResult result = await(call, action);
-          if (result.isDone()) {
-            answers.add(result.text());
-          } else {
-            failures.add(failure(node, result));
-          }
-        });
+    started.forEach((node, call) -> {
+      CallResult result = await(call, action);
+      if (result.isDone()) {
+        answers.add(result.text());
+      } else {
+        failures.add(failure(node, result));
+      }
+    });
     String count =
         "applied on " + (started.size() - failures.size()) + " of " + started.size() + " nodes: ";
     return failures.isEmpty()

@@ -96,11 +96,10 @@ record SegmentMap(NodeId self, Controller controller, KnownLayout layouts) {
     List<NodeId> live = input.members().stream().map(Member::nodeId).toList();
     return calls
         .gather(calls.nodes(), PeerAction.SEGMENTS, Map.of(), Part.class)
-        .thenApply(
-            replies ->
-                Snapshot.of(
-                    merge(input.configurations(), layouts.get(), live, replies.parts()),
-                    replies.missing()));
+        .thenApply(replies ->
+            Snapshot.of(
+                merge(input.configurations(), layouts.get(), live, replies.parts()),
+                replies.missing()));
   }
 
   /** During a move two nodes may report a segment; only the primary known here counts. */
@@ -127,20 +126,19 @@ record SegmentMap(NodeId self, Controller controller, KnownLayout layouts) {
     }
     List<Double> load = new ArrayList<>(Collections.nCopies(count, (double) UNKNOWN));
     List<Long> bytes = new ArrayList<>(Collections.nCopies(count, (long) UNKNOWN));
-    parts.forEach(
-        (node, part) -> {
-          int reporter = index.apply(node);
-          for (int i = 0; i < part.segments().size(); i++) {
-            int segment = part.segments().get(i);
-            if (segment < count && primary.get(segment) == reporter) {
-              load.set(segment, part.load().get(i));
-              bytes.set(segment, part.bytes().get(i));
-            }
-          }
-          part.closed().stream()
-              .filter(segment -> segment < count && primary.get(segment) == reporter)
-              .forEach(closed::add);
-        });
+    parts.forEach((node, part) -> {
+      int reporter = index.apply(node);
+      for (int i = 0; i < part.segments().size(); i++) {
+        int segment = part.segments().get(i);
+        if (segment < count && primary.get(segment) == reporter) {
+          load.set(segment, part.load().get(i));
+          bytes.set(segment, part.bytes().get(i));
+        }
+      }
+      part.closed().stream()
+          .filter(segment -> segment < count && primary.get(segment) == reporter)
+          .forEach(closed::add);
+    });
     parts.values().forEach(part -> addBackupReads(part, load));
     return new Report(
         count,

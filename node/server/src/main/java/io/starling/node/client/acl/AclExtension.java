@@ -47,17 +47,16 @@ public final class AclExtension implements ConnectionExtension, ConnectionExtens
 
   /** In a pipeline, a change applies to exactly the commands that follow it. */
   private ConnectionCommand changing(Function<List<String>, CompletableFuture<Reply>> change) {
-    return ConnectionCommand.inOrder(
-        (connection, arguments, reply) -> {
-          // A user who was restricted while this waited must not undo that.
-          Reply refusal = connection.recheck(arguments);
-          if (refusal != null) {
-            reply.receive(refusal);
-            return;
-          }
-          List<String> words = arguments.stream().skip(2).map(Arguments::text).toList();
-          revocations.change(connection, () -> change.apply(words), reply);
-        });
+    return ConnectionCommand.inOrder((connection, arguments, reply) -> {
+      // A user who was restricted while this waited must not undo that.
+      Reply refusal = connection.recheck(arguments);
+      if (refusal != null) {
+        reply.receive(refusal);
+        return;
+      }
+      List<String> words = arguments.stream().skip(2).map(Arguments::text).toList();
+      revocations.change(connection, () -> change.apply(words), reply);
+    });
   }
 
   @Override

@@ -65,17 +65,16 @@ final class AclQueries {
 
   private static ConnectionCommand withOptionalArgument(
       Supplier<Reply> without, Function<byte[], Reply> with) {
-    return answering(
-        (connection, arguments) ->
-            switch (arguments.size() - FIRST) {
-              case 0 -> without.get();
-              case 1 -> with.apply(arguments.get(FIRST));
-              default ->
-                  error(
-                      "unknown subcommand or wrong number of arguments for "
-                          + quoted(arguments.get(1))
-                          + ". Try ACL HELP.");
-            });
+    return answering((connection, arguments) ->
+        switch (arguments.size() - FIRST) {
+          case 0 -> without.get();
+          case 1 -> with.apply(arguments.get(FIRST));
+          default ->
+              error(
+                  "unknown subcommand or wrong number of arguments for "
+                      + quoted(arguments.get(1))
+                      + ". Try ACL HELP.");
+        });
   }
 
   private static Reply withInteger(byte[] argument, LongFunction<Reply> command) {

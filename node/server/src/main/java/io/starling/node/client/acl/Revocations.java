@@ -78,12 +78,10 @@ final class Revocations {
   /** Any thread. */
   void sweep(AclUsers before, AclUsers after) {
     List<CompletableFuture<Void>> sweeps = new ArrayList<>();
-    byLoop.forEach(
-        (loop, open) ->
-            sweeps.add(
-                CompletableFuture.supplyAsync(
-                        () -> closeRevoked(open.values(), before, after), loop)
-                    .thenCompose(closed -> closed)));
+    byLoop.forEach((loop, open) ->
+        sweeps.add(
+            CompletableFuture.supplyAsync(() -> closeRevoked(open.values(), before, after), loop)
+                .thenCompose(closed -> closed)));
     lastSweep = allOf(sweeps).orTimeout(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
@@ -114,13 +112,10 @@ final class Revocations {
     Subscriber subscriber = Subscriber.of(connection);
     return subscriber != null
         && Arrays.stream(SubscriptionKind.values())
-            .anyMatch(
-                kind ->
-                    subscriber.names(kind).stream()
-                        .anyMatch(
-                            name ->
-                                !user.allowsChannel(
-                                    name.bytes(), kind == SubscriptionKind.PATTERN)));
+            .anyMatch(kind ->
+                subscriber.names(kind).stream()
+                    .anyMatch(name ->
+                        !user.allowsChannel(name.bytes(), kind == SubscriptionKind.PATTERN)));
   }
 
   private static CompletableFuture<Void> allOf(List<CompletableFuture<Void>> futures) {

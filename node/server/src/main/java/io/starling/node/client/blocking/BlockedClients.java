@@ -126,10 +126,8 @@ public final class BlockedClients implements ConnectionExtension {
   private long awaitedKeys(Predicate<BlockingCall> counts) {
     return byConnection.values().stream()
         .filter(wait -> counts.test(wait.call()))
-        .flatMap(
-            wait ->
-                wait.call().keys().stream()
-                    .map(key -> new DatabaseKey(wait.database(), Key.of(key))))
+        .flatMap(wait ->
+            wait.call().keys().stream().map(key -> new DatabaseKey(wait.database(), Key.of(key))))
         .limit(COUNTED_KEYS_MAX)
         .distinct()
         .count();
@@ -166,11 +164,10 @@ public final class BlockedClients implements ConnectionExtension {
     connection.session().noteKeyCommand(call.command(), call.arguments());
     connection.session().accesses(cluster.layout().segmentOfKey(call.keys().getFirst()));
     connection.holdUntilAnswered();
-    wait.start(
-        answer -> {
-          byConnection.remove(connection.id());
-          reply.receive(answer);
-        });
+    wait.start(answer -> {
+      byConnection.remove(connection.id());
+      reply.receive(answer);
+    });
     if (stopping || connection.isSentAway()) {
       wait.command().interrupt(farewell(connection));
     }

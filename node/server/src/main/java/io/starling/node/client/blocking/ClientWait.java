@@ -113,13 +113,12 @@ final class ClientWait implements BlockedCommand.Driver {
       return;
     }
     postponed = reply;
-    connection.whenAllBeforeAreAnswered(
-        () -> {
-          if (postponed != null) {
-            postponed = null;
-            across.run(connection, attempt, reply::accept);
-          }
-        });
+    connection.whenAllBeforeAreAnswered(() -> {
+      if (postponed != null) {
+        postponed = null;
+        across.run(connection, attempt, reply::accept);
+      }
+    });
   }
 
   /** The client is gone, so the earlier replies of its connection may never be sent. */

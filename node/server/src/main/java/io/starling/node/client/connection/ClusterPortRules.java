@@ -12,11 +12,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterPortRules implements ConnectionExtension {
   @Override
   public List<Check> checks() {
-    return List.of(
-        (connection, command, arguments) -> {
-          String text = connection.mode() == PortMode.CLUSTER ? refusal(command, arguments) : null;
-          return text == null ? null : Reply.failure(ErrorCode.ERR, text);
-        });
+    return List.of((connection, command, arguments) -> {
+      String text = connection.mode() == PortMode.CLUSTER ? refusal(command, arguments) : null;
+      return text == null ? null : Reply.failure(ErrorCode.ERR, text);
+    });
   }
 
   private static @Nullable String refusal(Command command, List<byte[]> arguments) {

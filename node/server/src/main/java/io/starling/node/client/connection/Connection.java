@@ -54,14 +54,13 @@ public interface Connection {
    */
   default void writeAfterAllBefore(ReplyReceiver reply, Runnable write) {
     holdUntilAnswered();
-    whenAllBeforeAreAnswered(
-        () -> {
-          if (session().router().losses().any()) {
-            reply.receive(FailedWrites.REFUSAL);
-          } else {
-            write.run();
-          }
-        });
+    whenAllBeforeAreAnswered(() -> {
+      if (session().router().losses().any()) {
+        reply.receive(FailedWrites.REFUSAL);
+      } else {
+        write.run();
+      }
+    });
   }
 
   /** The same if the command may write; a read runs in any case. */

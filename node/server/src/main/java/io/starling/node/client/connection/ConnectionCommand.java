@@ -24,11 +24,10 @@ public interface ConnectionCommand {
   static ConnectionCommand inOrder(ConnectionCommand command) {
     return (connection, arguments, reply) -> {
       connection.holdUntilAnswered();
-      connection.whenAllBeforeAreAnswered(
-          () -> {
-            connection.flushStatistics();
-            command.run(connection, arguments, reply);
-          });
+      connection.whenAllBeforeAreAnswered(() -> {
+        connection.flushStatistics();
+        command.run(connection, arguments, reply);
+      });
     };
   }
 

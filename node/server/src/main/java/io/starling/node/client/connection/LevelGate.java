@@ -13,11 +13,8 @@ public record LevelGate(NodeLevel level) implements ConnectionExtension {
 
   @Override
   public List<Check> checks() {
-    return List.of(
-        (connection, command, arguments) ->
-            level.hasDataTypes() || permits(command, arguments)
-                ? null
-                : CommandErrors.NOT_FINALIZED);
+    return List.of((connection, command, arguments) ->
+        level.hasDataTypes() || permits(command, arguments) ? null : CommandErrors.NOT_FINALIZED);
   }
 
   private static boolean permits(Command command, List<byte[]> arguments) {

@@ -93,11 +93,10 @@ public final class Session implements Caller {
     this.authenticated = !settings.credentials().required();
     this.layout = router.layout();
     setContext(context);
-    router.onAdoption(
-        () -> {
-          layout = router.layout();
-          setContext(context);
-        });
+    router.onAdoption(() -> {
+      layout = router.layout();
+      setContext(context);
+    });
   }
 
   /** RESET: as if it had just begun. */

@@ -28,13 +28,11 @@ public record LastBackup(Catalog catalog, InstantSource clock) {
   /** A client has stored the snapshot of this instant. One in the future would hide later gaps. */
   CompletableFuture<Reply> note(long instantMillis) {
     long now = clock.millis();
-    return catalog.update(
-        current -> {
-          long newest = Math.min(now, Math.max(instantMillis, instantIn(current)));
-          return List.of(
-              new CatalogChange.Put(
-                  Section.CONFIG, ENTRY, Long.toString(newest).getBytes(US_ASCII)));
-        });
+    return catalog.update(current -> {
+      long newest = Math.min(now, Math.max(instantMillis, instantIn(current)));
+      return List.of(
+          new CatalogChange.Put(Section.CONFIG, ENTRY, Long.toString(newest).getBytes(US_ASCII)));
+    });
   }
 
   private static long instantIn(CatalogSnapshot snapshot) {

@@ -135,11 +135,10 @@ public final class SyncExtension implements ConnectionExtension {
       Reply answer = outcome;
       connection
           .loop()
-          .execute(
-              () -> {
-                connection.setBlocked(false);
-                reply.receive(answer);
-              });
+          .execute(() -> {
+            connection.setBlocked(false);
+            reply.receive(answer);
+          });
     }
   }
 

@@ -65,10 +65,8 @@ public final class ClientParameters {
         text -> {
           try {
             String valid = LatencySettings.DEFAULT.with(setting, text).text(setting);
-            return new Parameter.Plan.Accepted(
-                () ->
-                    settings.updateAndGet(
-                        now -> now.withLatency(now.latency().with(setting, valid))));
+            return new Parameter.Plan.Accepted(() ->
+                settings.updateAndGet(now -> now.withLatency(now.latency().with(setting, valid))));
           } catch (InvalidSettingException invalid) {
             return new Parameter.Plan.Rejected(String.valueOf(invalid.getMessage()));
           }

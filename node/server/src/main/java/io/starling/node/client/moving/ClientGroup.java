@@ -49,11 +49,10 @@ public record ClientGroup(String key, List<Connection> connections) {
   public boolean mayDisconnect() {
     return !stays()
         && connections.stream()
-            .noneMatch(
-                each ->
-                    each.session().hasUsedTransactions()
-                        || each.isInTransaction()
-                        || each.session().isBlocked());
+            .noneMatch(each ->
+                each.session().hasUsedTransactions()
+                    || each.isInTransaction()
+                    || each.session().isBlocked());
   }
 
   /**

@@ -64,12 +64,11 @@ public final class Broker implements EffectPublisher {
   /** Starts the timer, which ends with the loop. */
   public void start(Supplier<List<NodeId>> peers) {
     loop.execute(() -> tickRegularly(peers));
-    level.watch(
-        () -> {
-          if (!loop.isStopping()) {
-            loop.execute(() -> tick(peers.get()));
-          }
-        });
+    level.watch(() -> {
+      if (!loop.isStopping()) {
+        loop.execute(() -> tick(peers.get()));
+      }
+    });
   }
 
   private void tickRegularly(Supplier<List<NodeId>> peers) {
@@ -206,10 +205,9 @@ public final class Broker implements EffectPublisher {
       return;
     }
     Publication last = publications.removeLast();
-    step(
-        now -> {
-          publications.forEach(each -> core.publish(each, receivers -> {}, now));
-          core.publish(last, receivers -> afterLast.run(), now);
-        });
+    step(now -> {
+      publications.forEach(each -> core.publish(each, receivers -> {}, now));
+      core.publish(last, receivers -> afterLast.run(), now);
+    });
   }
 }

@@ -40,12 +40,10 @@ public final class PubSubService {
     this.catalog = catalog;
     this.level = level;
     this.subscribing = new SubscribeCommands(broker, ofSentinel);
-    catalog.watch(
-        snapshot -> {
-          byte[] stored = snapshot.get(Section.CONFIG, PARAMETER);
-          broker.setEvents(
-              stored == null ? configured : new KeyspaceEvents(Arguments.text(stored)));
-        });
+    catalog.watch(snapshot -> {
+      byte[] stored = snapshot.get(Section.CONFIG, PARAMETER);
+      broker.setEvents(stored == null ? configured : new KeyspaceEvents(Arguments.text(stored)));
+    });
   }
 
   public List<ConnectionExtension> extensions() {

@@ -29,16 +29,14 @@ record QueryCommands(Broker broker) implements ConnectionExtension {
   public Map<String, ConnectionCommand> commands(PortMode mode) {
     Map<String, ConnectionCommand> commands = new TreeMap<>();
     queries(mode)
-        .forEach(
-            (name, query) ->
-                commands.put(
-                    name,
-                    (connection, arguments, reply) -> {
-                      connection.holdUntilAnswered();
-                      query.ask(
-                          arguments,
-                          answer -> connection.loop().execute(() -> reply.receive(answer)));
-                    }));
+        .forEach((name, query) ->
+            commands.put(
+                name,
+                (connection, arguments, reply) -> {
+                  connection.holdUntilAnswered();
+                  query.ask(
+                      arguments, answer -> connection.loop().execute(() -> reply.receive(answer)));
+                }));
     return commands;
   }
 

@@ -64,9 +64,8 @@ final class SubscribeCommands implements ConnectionExtension {
 
   @Override
   public List<ConnectionExtension.Check> checks() {
-    return List.of(
-        (connection, command, arguments) ->
-            subscribers.get() == 0 ? null : refusal(connection, command));
+    return List.of((connection, command, arguments) ->
+        subscribers.get() == 0 ? null : refusal(connection, command));
   }
 
   private static @Nullable Reply refusal(Connection connection, Command command) {

@@ -24,14 +24,13 @@ final class Subcommands {
 
   /** A command that answers at once, or throws {@link RefusedException}. */
   static ConnectionCommand reading(Function<List<byte[]>, Reply> body) {
-    return ConnectionCommand.answering(
-        (connection, arguments) -> {
-          try {
-            return body.apply(arguments);
-          } catch (RefusedException refused) {
-            return failure(refused);
-          }
-        });
+    return ConnectionCommand.answering((connection, arguments) -> {
+      try {
+        return body.apply(arguments);
+      } catch (RefusedException refused) {
+        return failure(refused);
+      }
+    });
   }
 
   /**
@@ -40,13 +39,12 @@ final class Subcommands {
    */
   static ConnectionCommand updating(
       Executor loader, Function<List<byte[]>, CompletableFuture<Reply>> body) {
-    return ConnectionCommand.inOrder(
-        (connection, arguments, reply) ->
-            CompletableFuture.completedFuture(arguments)
-                .thenComposeAsync(body, loader)
-                .exceptionally(
-                    wrapper -> failure(Objects.requireNonNullElse(wrapper.getCause(), wrapper)))
-                .thenAccept(answer -> connection.loop().execute(() -> reply.receive(answer))));
+    return ConnectionCommand.inOrder((connection, arguments, reply) ->
+        CompletableFuture.completedFuture(arguments)
+            .thenComposeAsync(body, loader)
+            .exceptionally(
+                wrapper -> failure(Objects.requireNonNullElse(wrapper.getCause(), wrapper)))
+            .thenAccept(answer -> connection.loop().execute(() -> reply.receive(answer))));
   }
 
   /** Answers with a name in place of OK. */

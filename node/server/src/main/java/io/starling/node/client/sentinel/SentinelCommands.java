@@ -70,10 +70,9 @@ public final class SentinelCommands implements ConnectionExtension {
       commands.put("role", ConnectionCommand.answering((connection, arguments) -> role()));
     } else if (hasPort && mode != PortMode.PLAIN) {
       // Redis Insight takes a server that answers SENTINEL for nothing else.
-      commands.replaceAll(
-          (name, command) ->
-              ConnectionCommand.answering(
-                  (connection, arguments) -> CommandErrors.unknownCommand(arguments)));
+      commands.replaceAll((name, command) ->
+          ConnectionCommand.answering(
+              (connection, arguments) -> CommandErrors.unknownCommand(arguments)));
     }
     return commands;
   }
@@ -107,12 +106,11 @@ public final class SentinelCommands implements ConnectionExtension {
   }
 
   private ConnectionCommand ofService(BiFunction<String, ClusterNode, Reply> answer, Reply ifNone) {
-    return ConnectionCommand.answering(
-        (connection, arguments) -> {
-          String name = Arguments.text(arguments.get(NAME));
-          ClusterNode node = lookUp(name);
-          return node == null ? ifNone : answer.apply(name, node);
-        });
+    return ConnectionCommand.answering((connection, arguments) -> {
+      String name = Arguments.text(arguments.get(NAME));
+      ClusterNode node = lookUp(name);
+      return node == null ? ifNone : answer.apply(name, node);
+    });
   }
 
   private @Nullable ClusterNode lookUp(String name) {

@@ -38,19 +38,18 @@ public final class SentinelEvents {
         events.add(ofReplica("+slave", from, change.name(), change.to()));
       }
     }
-    named.forEach(
-        (name, master) -> {
-          for (ClusterNode node : now) {
-            if (!before.contains(node) && !node.equals(master)) {
-              events.add(ofReplica("+slave", node, name, master));
-            }
-          }
-          for (ClusterNode node : before) {
-            if (!now.contains(node)) {
-              events.add(ofReplica("+sdown", node, name, master));
-            }
-          }
-        });
+    named.forEach((name, master) -> {
+      for (ClusterNode node : now) {
+        if (!before.contains(node) && !node.equals(master)) {
+          events.add(ofReplica("+slave", node, name, master));
+        }
+      }
+      for (ClusterNode node : before) {
+        if (!now.contains(node)) {
+          events.add(ofReplica("+sdown", node, name, master));
+        }
+      }
+    });
     before = now;
     return events;
   }

@@ -35,14 +35,13 @@ public final class ConfigCommand {
     List<Reply> pairs = new ArrayList<>();
     parameters
         .all()
-        .forEach(
-            (name, value) -> {
-              byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
-              if (patterns.stream().anyMatch(pattern -> pattern.matches(bytes))) {
-                pairs.add(new Reply.Bulk(bytes));
-                pairs.add(Reply.Bulk.of(value));
-              }
-            });
+        .forEach((name, value) -> {
+          byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+          if (patterns.stream().anyMatch(pattern -> pattern.matches(bytes))) {
+            pairs.add(new Reply.Bulk(bytes));
+            pairs.add(Reply.Bulk.of(value));
+          }
+        });
     return new Reply.Pairs(pairs);
   }
 

@@ -118,13 +118,12 @@ public final class InfoReport {
       AtPort port, Predicate<String> selected, KeyspaceCensus.@Nullable Totals keys) {
     StringBuilder text = new StringBuilder();
     sections(port, selected, keys)
-        .forEach(
-            (name, lines) -> {
-              if (selected.test(name.toLowerCase(Locale.ROOT))) {
-                text.append(text.isEmpty() ? "" : "\r\n").append("# ").append(name).append("\r\n");
-                lines.forEach(line -> text.append(line).append("\r\n"));
-              }
-            });
+        .forEach((name, lines) -> {
+          if (selected.test(name.toLowerCase(Locale.ROOT))) {
+            text.append(text.isEmpty() ? "" : "\r\n").append("# ").append(name).append("\r\n");
+            lines.forEach(line -> text.append(line).append("\r\n"));
+          }
+        });
     return Reply.Bulk.of(text.toString());
   }
 

@@ -101,14 +101,13 @@ public final class KeyspaceCensus {
 
   /** Counts from any thread; the receiver is called in the census's loop. */
   public void count(Consumer<Totals> receiver) {
-    loop.execute(
-        () -> {
-          if (next == null) {
-            next = new CompletableFuture<>();
-          }
-          next.thenAccept(receiver);
-          startIfDue();
-        });
+    loop.execute(() -> {
+      if (next == null) {
+        next = new CompletableFuture<>();
+      }
+      next.thenAccept(receiver);
+      startIfDue();
+    });
   }
 
   private void startIfDue() {
@@ -137,11 +136,10 @@ public final class KeyspaceCensus {
           .filter(segment -> !outstanding.get(segment))
           .boxed()
           .sorted(Comparator.comparingLong(segment -> lastAsked[segment]))
-          .forEach(
-              segment ->
-                  unasked
-                      .computeIfAbsent(primaryOf.apply(segment), node -> new ArrayDeque<>())
-                      .add(segment));
+          .forEach(segment ->
+              unasked
+                  .computeIfAbsent(primaryOf.apply(segment), node -> new ArrayDeque<>())
+                  .add(segment));
     }
 
     private void watch(int period) {
@@ -163,14 +161,13 @@ public final class KeyspaceCensus {
       if (result.isDone()) {
         return;
       }
-      unasked.forEach(
-          (primary, segments) -> {
-            int share = Math.max(SHARE_MIN, WINDOW / unasked.size());
-            int room = share - outstandingByPrimary.getOrDefault(primary, 0);
-            for (; room > 0 && !segments.isEmpty(); room--) {
-              ask(segments.remove(), primary);
-            }
-          });
+      unasked.forEach((primary, segments) -> {
+        int share = Math.max(SHARE_MIN, WINDOW / unasked.size());
+        int room = share - outstandingByPrimary.getOrDefault(primary, 0);
+        for (; room > 0 && !segments.isEmpty(); room--) {
+          ask(segments.remove(), primary);
+        }
+      });
       if (waiting == 0 && !scheduled) {
         finish();
       }

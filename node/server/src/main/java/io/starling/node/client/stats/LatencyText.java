@@ -24,17 +24,16 @@ public final class LatencyText {
           : "No latency spike of " + thresholdMillis + " ms or more was recorded.\n";
     }
     StringBuilder text = new StringBuilder();
-    events.forEach(
-        (event, history) ->
-            text.append(
-                String.format(
-                    Locale.ROOT,
-                    "%s: %d latency spikes in the last %s (average %.0f ms, all time high %d ms).\n",
-                    event,
-                    history.samples().size(),
-                    age(nowSeconds - history.samples().getFirst().epochSecond()),
-                    summary(history).getAverage(),
-                    history.worstMillis())));
+    events.forEach((event, history) ->
+        text.append(
+            String.format(
+                Locale.ROOT,
+                "%s: %d latency spikes in the last %s (average %.0f ms, all time high %d ms).\n",
+                event,
+                history.samples().size(),
+                age(nowSeconds - history.samples().getFirst().epochSecond()),
+                summary(history).getAverage(),
+                history.worstMillis())));
     return text
         + "\nDurations include forwarding, replication and waiting for a primary.\n"
         + "SLOWLOG GET lists slow commands. The node's log shows failovers and event loop delays.\n";

@@ -145,11 +145,10 @@ final class ScriptRecorder implements ScriptStatistics {
           .recordNested(calls.count, calls.micros, calls.failed, calls.rejected);
     }
     if (!handled.isEmpty()) {
-      handled.forEach(
-          (error, count) -> {
-            loop.errors(error).add(count);
-            loop.handledErrors().add(count);
-          });
+      handled.forEach((error, count) -> {
+        loop.errors(error).add(count);
+        loop.handledErrors().add(count);
+      });
     }
     lines.forEach(Runnable::run);
     denials.forEach(Runnable::run);

@@ -81,10 +81,9 @@ public record TrackingService(Tracker tracker, NodeLevel level, RandomGenerator 
             : connection.all().stream()
                 .filter(other -> other.id() == options.redirect())
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        new RefusedException(
-                            "this node has no connection with the id given for REDIRECT"));
+                .orElseThrow(() ->
+                    new RefusedException(
+                        "this node has no connection with the id given for REDIRECT"));
     TrackedConnection tracked =
         connection.session().tracking() instanceof TrackedConnection earlier
             ? earlier

@@ -117,25 +117,23 @@ final class ClientWatch {
   private void register(List<byte[]> names, ReplyReceiver reply) {
     SegmentLayout layout = connection.session().layout();
     SortedMap<Integer, List<byte[]>> bySegment = new TreeMap<>();
-    names.forEach(
-        name ->
-            bySegment
-                .computeIfAbsent(layout.segmentOfKey(name), unused -> new ArrayList<>())
-                .add(name));
+    names.forEach(name ->
+        bySegment
+            .computeIfAbsent(layout.segmentOfKey(name), unused -> new ArrayList<>())
+            .add(name));
     SortedMap<Integer, Reply> answers = new TreeMap<>();
-    bySegment.forEach(
-        (segment, own) ->
-            submitInOrder(
-                segment,
-                TransactionRequests.watch(
-                    tokens.getOrDefault(segment, TransactionRequests.NO_TOKEN), own),
-                answer -> {
-                  registered(segment, answer);
-                  answers.put(segment, answer);
-                  if (answers.size() == bySegment.size()) {
-                    conclude(names, layout, answers, reply);
-                  }
-                }));
+    bySegment.forEach((segment, own) ->
+        submitInOrder(
+            segment,
+            TransactionRequests.watch(
+                tokens.getOrDefault(segment, TransactionRequests.NO_TOKEN), own),
+            answer -> {
+              registered(segment, answer);
+              answers.put(segment, answer);
+              if (answers.size() == bySegment.size()) {
+                conclude(names, layout, answers, reply);
+              }
+            }));
   }
 
   /** Watching a key again does no harm. Each further round needs a later layout. */
@@ -191,12 +189,11 @@ final class ClientWatch {
     renewLater();
     if (!broken) {
       tokens()
-          .forEach(
-              (segment, token) ->
-                  submit(
-                      segment,
-                      TransactionRequests.watch(token, List.of()),
-                      answer -> broken |= answer.equals(Reply.NIL)));
+          .forEach((segment, token) ->
+              submit(
+                  segment,
+                  TransactionRequests.watch(token, List.of()),
+                  answer -> broken |= answer.equals(Reply.NIL)));
     }
   }
 

@@ -121,11 +121,10 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
 
   /** See {@link CatalogReplica#writeAs}. */
   public void renewWriter() {
-    execute(
-        () -> {
-          writer = random.nextLong();
-          replica.writeAs(writer);
-        });
+    execute(() -> {
+      writer = random.nextLong();
+      replica.writeAs(writer);
+    });
   }
 
   public boolean isAvailable() {
@@ -186,11 +185,10 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
     int cost = payload.readableBytes() + MESSAGE_OVERHEAD_BYTES;
     if (level.hasDataTypes() && inboxBytes.tryAcquire(cost)) {
       byte[] part = ByteBufUtil.getBytes(payload);
-      execute(
-          () -> {
-            inboxBytes.release(cost);
-            receive(from, part);
-          });
+      execute(() -> {
+        inboxBytes.release(cost);
+        receive(from, part);
+      });
     }
   }
 

@@ -100,11 +100,10 @@ class CatalogSimulationTest {
       }
       runFor(FAULTS_UNTIL_MILLIS);
       loss = 0;
-      hosts.forEach(
-          host -> {
-            host.side = 0;
-            host.full = false;
-          });
+      hosts.forEach(host -> {
+        host.side = 0;
+        host.full = false;
+      });
       runFor(1_000);
       hosts.forEach(host -> assertEquals(expected(stamp -> true), show(host.replica.content())));
       runFor(CatalogReplica.DEADLINE_MILLIS);
@@ -114,12 +113,9 @@ class CatalogSimulationTest {
           .update(
               new CatalogChange.Put(Section.USERS, "last", new byte[1]),
               () ->
-                  hosts.forEach(
-                      host ->
-                          assertNotNull(
-                              host.disk
-                                  .content(CatalogSnapshot.EMPTY)
-                                  .get(Section.USERS, "last"))));
+                  hosts.forEach(host ->
+                      assertNotNull(
+                          host.disk.content(CatalogSnapshot.EMPTY).get(Section.USERS, "last"))));
       // An older summary may overtake the acknowledgement, which the next tick asks for again.
       runFor(3 * CatalogReplica.TICK_MILLIS);
       assertEquals(0, hosts.getLast().unanswered);
@@ -280,12 +276,11 @@ class CatalogSimulationTest {
         content
             .section(Section.USERS)
             .values()
-            .forEach(
-                value ->
-                    assertTrue(
-                        history.values().stream()
-                            .anyMatch(entry -> Arrays.equals(entry.value(), value)),
-                        "visible before it was stored"));
+            .forEach(value ->
+                assertTrue(
+                    history.values().stream()
+                        .anyMatch(entry -> Arrays.equals(entry.value(), value)),
+                    "visible before it was stored"));
       }
     }
   }

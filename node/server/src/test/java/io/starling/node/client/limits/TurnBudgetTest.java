@@ -26,11 +26,10 @@ class TurnBudgetTest {
   }
 
   private void await(String name, int requests) {
-    budget.await(
-        () -> {
-          wentOn.add(name);
-          spend(requests);
-        });
+    budget.await(() -> {
+      wentOn.add(name);
+      spend(requests);
+    });
   }
 
   @Test
@@ -77,10 +76,9 @@ class TurnBudgetTest {
   @Test
   void forgetsNobodyBehindOneThatRunsIntoABug() {
     spend(TurnBudget.REQUESTS_MAX);
-    budget.await(
-        () -> {
-          throw new IllegalStateException();
-        });
+    budget.await(() -> {
+      throw new IllegalStateException();
+    });
     await("next", 1);
     assertThrows(IllegalStateException.class, turns.remove()::run);
     turns.remove().run();

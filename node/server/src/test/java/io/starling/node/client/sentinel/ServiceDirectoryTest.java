@@ -19,14 +19,13 @@ class ServiceDirectoryTest {
   private static final long SETTLED = ServiceDirectory.SETTLING.toNanos();
   private static final List<ClusterNode> NODES =
       IntStream.range(1, 4)
-          .mapToObj(
-              i ->
-                  new ClusterNode(
-                      new NodeId(i, i),
-                      "host" + i,
-                      new ClusterNode.Ports(6379, 7379, 8379),
-                      "",
-                      ClusterNode.Health.ONLINE))
+          .mapToObj(i ->
+              new ClusterNode(
+                  new NodeId(i, i),
+                  "host" + i,
+                  new ClusterNode.Ports(6379, 7379, 8379),
+                  "",
+                  ClusterNode.Health.ONLINE))
           .toList();
 
   private final ServiceDirectory directory = new ServiceDirectory(List.of("mymaster"));
@@ -52,9 +51,8 @@ class ServiceDirectoryTest {
     directory.update(without(null), NamePins.NONE, 0);
 
     assertEquals(nodesOfManyNames(directory), nodesOfManyNames(other));
-    NODES.forEach(
-        node ->
-            assertEquals(100.0, Collections.frequency(nodesOfManyNames(directory), node), 30.0));
+    NODES.forEach(node ->
+        assertEquals(100.0, Collections.frequency(nodesOfManyNames(directory), node), 30.0));
   }
 
   @Test
@@ -134,10 +132,8 @@ class ServiceDirectoryTest {
     NamePins pins =
         NamePins.NONE.with(
             IntStream.rangeClosed(0, NamePins.PINS_MAX)
-                .mapToObj(
-                    i ->
-                        new NamePins.Pin(
-                            "x".repeat(250) + i, NODES.getFirst().id(), Long.MAX_VALUE))
+                .mapToObj(i ->
+                    new NamePins.Pin("x".repeat(250) + i, NODES.getFirst().id(), Long.MAX_VALUE))
                 .toList());
     MemoryCatalog catalog = new MemoryCatalog();
     assertEquals(Reply.OK, catalog.update(current -> List.of(pins.toChange())).join());

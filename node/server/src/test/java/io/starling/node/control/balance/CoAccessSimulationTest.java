@@ -120,10 +120,8 @@ class CoAccessSimulationTest {
           chain.forEach(client::accessed);
           random.ints(random.nextInt(8), 0, SEGMENTS).forEach(client::accessed);
         }
-        nodes.forEach(
-            (node, exchange) ->
-                exchange.tick(
-                    node.equals(id(3)) ? List.of(sampler.endSecond()) : List.of(), nowNanos));
+        nodes.forEach((node, exchange) ->
+            exchange.tick(node.equals(id(3)) ? List.of(sampler.endSecond()) : List.of(), nowNanos));
         deliveries.getOrDefault(nowNanos, List.of()).forEach(Runnable::run);
         for (int segment = 0; segment < SEGMENTS; segment++) {
           List<Integer> partners = partnersAtPrimary(segment);
