@@ -34,57 +34,55 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
+    <!-- Dependencies of 2026.3 are missing on Maven Central. -->
     <chronicle-map.version>2026.1</chronicle-map.version>
-    <commonmark.version>0.28.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <!-- Its native libraries have one name, so a jar holds that of the machine that builds it. -->
     <corretto-crypto.classifier>linux-x86_64</corretto-crypto.classifier>
-    <fastcsv.version>4.4.0</fastcsv.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
     <!-- Later releases print text into the test output that does not belong there. -->
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
-    <lz4.version>1.12.1</lz4.version>
+    <junit.version>6.1.3</junit.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <lz4.version>1.17.1</lz4.version>
     <metrics.version>4.2.40</metrics.version>
     <!-- The native libraries of later releases are missing on Maven Central. -->
     <luaj.version>3.0.1</luaj.version>
-    <msgpack.version>0.9.12</msgpack.version>
+    <msgpack.version>0.9.15</msgpack.version>
     <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <reactor-core.version>3.8.7</reactor-core.version>
-    <reactor-netty.version>1.3.7</reactor-netty.version>
-    <!-- The parent pom of 2.7.10 is missing on Maven Central. -->
-    <scalecube.version>2.7.7</scalecube.version>
-    <selenium.version>4.38.0</selenium.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <reactor-core.version>3.9.1</reactor-core.version>
+    <reactor-netty.version>1.4.1</reactor-netty.version>
+    <scalecube.version>2.7.10</scalecube.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Also in ConsoleAssets and node/package.json. -->
     <uplot.version>1.6.30</uplot.version>
 
-    <!-- Later releases depend on org.safere, which is missing on Maven Central. -->
-    <errorprone.version>2.50.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
-    <maven-enforcer-plugin.version>3.6.2</maven-enforcer-plugin.version>
-    <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
+    <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-    <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
-    <protobuf-maven-plugin.version>5.1.8</protobuf-maven-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
+    <protobuf-maven-plugin.version>5.1.14</protobuf-maven-plugin.version>
     <spotless.version>3.12.0</spotless.version>
 
     <!-- Matters of taste that this code answers otherwise: records of bytes, nested names, Javadoc of one @return. -->
@@ -104,7 +102,7 @@
       --add-exports jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
       --add-exports java.base/jdk.internal.ref=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED
-      -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow
+      --sun-misc-unsafe-memory-access=allow
       -Dchronicle.announcer.disable=true
       -Dchronicle.analytics.disable=true
       -Xmx1g</starling.test.jvm>
@@ -114,8 +112,6 @@
     -->
     <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1
       -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</starling.test.tuning>
-    <!-- The exec plugin looks for a bare name in the toolchain, which Maven uses on a JDK before 21. -->
-    <build.java>java</build.java>
     <starling.test.forks>2</starling.test.forks>
     <starling.it.forks>2</starling.it.forks>
     <!-- The profile long-tests adds the tests with this tag, and enlarges the samples that read this property. -->
@@ -284,7 +280,7 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -299,7 +295,7 @@
         <version>${msgpack.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.jr</groupId>
+        <groupId>tools.jackson.jr</groupId>
         <artifactId>jackson-jr-objects</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -393,7 +389,8 @@
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
             <compilerArgs>
-              <arg>-Xlint:all,-classfile,-path,-processing,-serial,-this-escape</arg>
+              <!-- The code that protoc generates falls through. Error Prone checks the rest for that. -->
+              <arg>-Xlint:all,-classfile,-fallthrough,-path,-processing,-serial,-this-escape</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
@@ -644,8 +641,6 @@
               <exclude>io/starling/chaos/simulation/membership/Chance*</exclude>
               <exclude>io/starling/chaos/simulation/world/Coroutine*</exclude>
             </excludes>
-            <!-- Maven may run on a JDK older than the one that compiles: its classes are then unknown, not wrong. -->
-            <failOnMissingClasses>false</failOnMissingClasses>
             <disableClassloadingCache>true</disableClassloadingCache>
           </configuration>
           <executions>
@@ -676,6 +671,43 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${maven-enforcer-plugin.version}</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                  <message>The build needs JDK ${maven.compiler.release} or later. Set JAVA_HOME to one.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>The build needs Maven 3.10 or later. ./mvnw downloads it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <phase>verify</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
@@ -773,112 +805,6 @@
                 <arg>-proc:none</arg>
               </compilerArgs>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The formatter parses with the compiler of the JVM that Maven runs on, so that one must know Java 21. -->
-      <id>maven-on-21</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <build.java>${java.home}/bin/java</build.java>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <phase>verify</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>de.thetaphi</groupId>
-            <artifactId>forbiddenapis</artifactId>
-            <configuration>
-              <signaturesFiles combine.children="append">
-                <signaturesFile>${maven.multiModuleProjectDirectory}/.mvn/forbidden-in-cores-21.txt</signaturesFile>
-              </signaturesFiles>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>maven-before-21</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- Builds with any JDK from 21, even where Maven itself runs on an older one. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>${maven-toolchains-plugin.version}</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[21,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- The compiler of the toolchain is a separate process, which .mvn/jvm.config does not reach. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>true</fork>
-              <compilerArgs combine.children="append">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <version>${maven-enforcer-plugin.version}</version>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <phase>verify</phase>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <level>WARN</level>
-                      <version>[21,)</version>
-                      <message>Formatting is not checked: Maven runs on Java ${java.version}. Set JAVA_HOME to a JDK of 21 or later; .ci/format applies it.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -6,11 +6,10 @@
 #   choose_jvm_options ARGS...  after that, sets `options`, and `runs_nodes` to whether the command starts nodes
 #   create_cache JAR FILE       after both, writes a start-up cache
 #
-# A cache is used with `-XX:AOTCache=FILE $cache_options`, if `supports_cache`.
+# A cache is used with `-XX:AOTCache=FILE $cache_options`.
 
-java_min=21
-# The release that the tests and benchmarks run on.
-java_tested=25
+# Also the release that the tests and benchmarks run on.
+java_min=25
 
 # The JVM ignores a cache that another JDK made, or with other options, and need not log that. It does not check that the
 # processor can run the machine code in a cache (JDK-8388703), so none is stored or used: an image moves between machines.
@@ -54,19 +53,13 @@ find_jdk() {
     /Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
 }
 
-# The same among the given folders: the tested release, or else the nearest older one that will do, or else the nearest
-# newer one. A new release may remove JDK internals that the storage library uses.
+# The same among the given folders: the oldest that will do, or else the newest.
+# A new release may remove JDK internals that the storage library uses.
 choose_jdk() {
   jdk='' jdk_feature=0 best_rank=0
   for candidate; do
     read_feature "$candidate"
-    if [ "$feature" -gt "$java_tested" ]; then
-      rank=$((1000 - feature))
-    elif [ "$feature" -ge "$java_min" ]; then
-      rank=$((1000 + feature))
-    else
-      rank=$feature
-    fi
+    rank=$((feature >= java_min ? 1000 - feature : feature))
     if [ "$rank" -gt "$best_rank" ]; then
       jdk=$candidate jdk_feature=$feature best_rank=$rank
     fi
@@ -83,10 +76,10 @@ require_jdk() {
   find_jdk
   if [ "$jdk_feature" -lt "$java_min" ]; then
     say "No JDK $java_min or later was found (newest: ${jdk:-none})."
-    say "Install one, preferably $java_tested. For example:"
-    say "  Debian 13, Ubuntu   apt-get install openjdk-$java_tested-jdk-headless"
-    say "  Fedora, RHEL        dnf install java-$java_tested-openjdk-devel"
-    say "  macOS               brew install --cask temurin@$java_tested"
+    say "Install one. For example:"
+    say "  Debian 13, Ubuntu   apt-get install openjdk-$java_min-jdk-headless"
+    say "  Fedora, RHEL        dnf install java-$java_min-openjdk-devel"
+    say "  macOS               brew install --cask temurin@$java_min"
     say "  anywhere            https://adoptium.net (Temurin), then set JAVA_HOME to its folder"
     say "A runtime (JRE) is not enough: it must contain bin/javac."
     exit 1
@@ -219,9 +212,8 @@ choose_jvm_options() {
   # giving memory back that the compiler of the virtual machine took for a moment. Classes have room from the start: it
   # would be made by full collections, of up to a quarter of a second, while a node begins to serve. The young generation
   # grows only at a full collection, which a node asks for when large values have piled up in the old one (OldGarbage).
-  options="-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
+  options="-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+UseCompactObjectHeaders \
     -Xms64m -XX:NewSize=32m -Xmx${heap_mb}m -Xss512k -XX:TrimNativeHeapInterval=2000 -XX:MetaspaceSize=128m -XX:+ExitOnOutOfMemoryError"
-  if [ "$jdk_feature" -ge 25 ]; then options="$options -XX:+UseCompactObjectHeaders"; fi
   choose_collector
 
   # Heap and code in large pages, where the kernel gives them to those who ask.
@@ -276,8 +268,6 @@ choose_jvm_options() {
 
 # A cache holds the classes that one run has loaded and linked (JEP 514), and its profiles (JEP 515). From those the
 # compiler knows of handovers and overload, so a node's first ones discard little compiled code.
-supports_cache() { [ "$jdk_feature" -ge 25 ]; }
-
 create_cache() {
   # Profile from the first calls on, and also while the optimising compiler is behind, as it is throughout this run.
   profiling="-XX:Tier3DelayOn=100000 -XX:Tier0ProfilingStartPercentage=0 -XX:Tier0InvokeNotifyFreqLog=3"

@@ -15,7 +15,7 @@
   <description>Whether it holds when everything goes wrong.</description>
 
   <properties>
-    <fabric8.version>7.5.2</fabric8.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <!-- Many of these tests mostly wait for nodes. -->
     <starling.it.forks>3</starling.it.forks>
   </properties>
@@ -56,7 +56,7 @@
     </dependency>
     <!-- For reading the deployment files. Databind comes first, so that it picks the version of its annotations. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
       <scope>test</scope>
@@ -80,9 +80,15 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
       <version>${jackson.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>2.7</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -114,7 +120,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>2.7.1</version>
+            <version>2.11.0</version>
             <executions>
               <execution>
                 <id>list-licenses</id>
@@ -135,7 +141,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.8.1</version>
+            <version>3.11.0</version>
             <executions>
               <execution>
                 <id>extract-licenses</id>
@@ -177,7 +183,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <executions>
               <execution>
                 <id>list-libraries</id>
@@ -209,7 +215,7 @@
                 </goals>
                 <phase>package</phase>
                 <configuration>
-                  <executable>${build.java}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-jar</argument>
                     <argument>target/starling.jar</argument>
@@ -223,7 +229,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
-            <version>3.7.1</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <goals>

@@ -56,7 +56,7 @@
             </goals>
             <phase>compile</phase>
             <configuration>
-              <executable>${build.java}</executable>
+              <executable>${java.home}/bin/java</executable>
               <commandlineArgs>${starling.test.jvm} -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR -cp %classpath
                 src/build/GenerateMapState.java
                 "${project.build.directory}/generated-sources/chronicle" "${project.build.outputDirectory}"</commandlineArgs>

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the bytes that it allocates. With {@code -Dcost.crossings=true} it counts instead the tasks that
  * several loops pass to each other. Each byte on standard input asks for a report.
  *
- * <p>The Class-File API is missing from JDK 21, so {@code check} compiles this file, not Maven.
+ * <p>It is no part of the product: {@code check} compiles this file, not Maven.
  */
 @NullMarked
 public final class CostAgent implements ClassFileTransformer {

@@ -39,7 +39,7 @@ final class GenerateMapState {
     }
     Files.writeString(source, text);
     String[] options = {
-      "--release", "21", "-proc:none", "-nowarn", "-d", arguments[1], source.toString()
+      "--release", "25", "-proc:none", "-nowarn", "-d", arguments[1], source.toString()
     };
     System.exit(ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
   }

@@ -1,6 +1,5 @@
 package io.starling.chaos.contract;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.jr.ob.JSON;
 
 /** What a node shows on its admin port. */
 final class AdminFacts {

@@ -2,7 +2,6 @@ package io.starling.chaos.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.jr.ob.JSON;
 
 /** A node process of the build on the class path, driven only through its external interfaces. */
 final class ContractNode implements AutoCloseable {

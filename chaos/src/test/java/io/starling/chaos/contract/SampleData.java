@@ -1,6 +1,5 @@
 package io.starling.chaos.contract;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.jr.ob.JSON;
 
 /** What the recorder stores in a release's data directories. */
 final class SampleData {

@@ -2,11 +2,11 @@ package io.starling.chaos.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.starling.chaos.distribution.Sandbox.Host;
 import java.io.IOException;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What every deployment of three nodes must achieve. */
 final class ClusterChecks {

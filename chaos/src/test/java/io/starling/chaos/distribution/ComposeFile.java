@@ -4,15 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.starling.chaos.distribution.Sandbox.Host;
 import io.starling.chaos.distribution.Sandbox.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The services of a Compose file. A key that {@link ComposeService} does not list is an error. */
 record ComposeFile(Map<String, ComposeService> services, JsonNode volumes) {
@@ -39,7 +41,11 @@ record ComposeFile(Map<String, ComposeService> services, JsonNode volumes) {
   }
 
   static ComposeFile parse(String text) {
-    ObjectMapper mapper = new ObjectMapper();
+    ObjectMapper mapper =
+        JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
     // SnakeYAML resolves anchors and merge keys, which Jackson's YAML parser does not.
     JsonNode file = mapper.valueToTree(new Yaml().load(text));
     return new ComposeFile(
@@ -59,7 +65,7 @@ record ComposeFile(Map<String, ComposeService> services, JsonNode volumes) {
     }
     for (String mount : service.volumes()) {
       String[] parts = mount.split(":", 2);
-      if (volumes.required(parts[0]).at("/driver_opts/type").asText().equals("tmpfs")) {
+      if (volumes.required(parts[0]).at("/driver_opts/type").asString().equals("tmpfs")) {
         sandbox.run("volume", parts[0], "0:0", "1777");
       } else {
         sandbox.run("volume_from_image", parts[0], parts[1]);

@@ -61,12 +61,10 @@ final class DeploymentIT {
     String status = sandbox.exec(hosts.getFirst(), List.of("starling", "status")).result();
     assertTrue(status.contains("starling-3"), status);
     assertActionsNeedTheSecret(hosts.getFirst());
-    if (Runtime.version().feature() >= 25) {
-      // In this mode the JVM exits unless it can use the cache.
-      exec(hosts.getFirst(), "env", "STARLING_JAVA_OPTS=-XX:AOTMode=on", "starling", "--version");
-      String mapped = exec(hosts.getFirst(), "cat", "/proc/1/maps");
-      assertTrue(mapped.contains(".aot"), "the node runs without the start-up cache");
-    }
+    // In this mode the JVM exits unless it can use the cache.
+    exec(hosts.getFirst(), "env", "STARLING_JAVA_OPTS=-XX:AOTMode=on", "starling", "--version");
+    String mapped = exec(hosts.getFirst(), "cat", "/proc/1/maps");
+    assertTrue(mapped.contains(".aot"), "the node runs without the start-up cache");
     Child write = sandbox.exec(hosts.getFirst(), List.of("touch", "/file"));
     assertTrue(!write.succeeds() && write.output().contains("Read-only"), write.output());
     sandbox.stop(hosts, Duration.parse("PT" + first.stopGracePeriod()));

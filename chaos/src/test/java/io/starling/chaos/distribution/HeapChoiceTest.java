@@ -106,7 +106,7 @@ final class HeapChoiceTest {
   void theJvmStartsWithTheCollectorThatTheEnvironmentNames(String variables, String collector)
       throws Exception {
     String start =
-        "export %s; jdk_feature=21; choose_jvm_options node; '%s/bin/java' $options ${STARLING_JAVA_OPTS:-} -Xlog:gc -version"
+        "export %s; choose_jvm_options node; '%s/bin/java' $options ${STARLING_JAVA_OPTS:-} -Xlog:gc -version"
             .formatted(variables, System.getProperty("java.home"));
     String output = launcher(start);
     assertTrue(output.contains("Using " + collector), output);

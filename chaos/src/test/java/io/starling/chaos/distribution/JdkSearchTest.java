@@ -15,9 +15,9 @@ final class JdkSearchTest {
   @TempDir private Path home;
 
   @Test
-  void takesTheTestedReleaseThenOlderOnesThenNewerOnes() throws Exception {
+  void takesTheOldestReleaseThatIsNewEnough() throws Exception {
     assertEquals("25", chosen(17, 21, 25, 27));
-    assertEquals("24", chosen(26, 24, 21));
+    assertEquals("26", chosen(26, 24, 21));
     assertEquals("26", chosen(17, 28, 26, 27));
   }
 

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.fabric8.kubernetes.api.model.Lifecycle;
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
 import io.fabric8.kubernetes.api.model.Service;
@@ -36,6 +33,9 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.jr.ob.JSON;
 
 /** Runs the trigger's request and the hook of the KEDA example against two nodes, without KEDA. */
 final class KedaIT {
@@ -108,7 +108,7 @@ final class KedaIT {
     List<JsonNode> documents =
         YAML.readerFor(JsonNode.class).<JsonNode>readValues(Files.readString(EXAMPLE)).readAll();
     JsonNode trigger = documents.getLast().at("/spec/triggers/0/metadata");
-    URI url = URI.create(trigger.get("url").asText());
+    URI url = URI.create(trigger.get("url").asString());
     Service service =
         Manifest.parse(Files.readString(EXAMPLE))
             .get(Service.class, url.getHost().split("\\.", 2)[0]);
@@ -118,7 +118,7 @@ final class KedaIT {
     List<String> curl =
         List.of("curl", "-q", "-fsS", "--noproxy", "*", "--connect-to", target, url.toString());
     String advice = Child.start(directory, curl).result();
-    assertEquals(2, JSON.std.mapFrom(advice).get(trigger.get("valueLocation").asText()), advice);
+    assertEquals(2, JSON.std.mapFrom(advice).get(trigger.get("valueLocation").asString()), advice);
   }
 
   private void runHook(LifecycleHandler hook, AdminClient node) throws Exception {

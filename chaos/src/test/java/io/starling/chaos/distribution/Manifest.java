@@ -2,11 +2,6 @@ package io.starling.chaos.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
@@ -27,6 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * A Kubernetes manifest, parsed into the API's model classes. Unknown and duplicate fields are
@@ -52,11 +54,12 @@ record Manifest(List<HasMetadata> resources) {
   private static final YAMLMapper YAML =
       YAMLMapper.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .annotationIntrospector(
               new JacksonAnnotationIntrospector() {
                 // The model classes would collect unknown fields in a map.
                 @Override
-                public Boolean hasAnySetter(Annotated member) {
+                public Boolean hasAnySetter(MapperConfig<?> config, Annotated member) {
                   return false;
                 }
               })
@@ -66,7 +69,7 @@ record Manifest(List<HasMetadata> resources) {
   static Manifest parse(String text) throws IOException {
     List<HasMetadata> resources = new ArrayList<>();
     for (JsonNode document : YAML.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll()) {
-      String kind = document.path("apiVersion").asText() + "/" + document.path("kind").asText();
+      String kind = document.path("apiVersion").asString() + "/" + document.path("kind").asString();
       if (!kind.startsWith("keda.sh/")) {
         resources.add(YAML.treeToValue(document, Objects.requireNonNull(KINDS.get(kind), kind)));
       }

@@ -39,7 +39,7 @@ final class StartupCacheTest {
         echo "$@"
         exit "${JAVA_STATUS:-0}"
         """);
-    useJdk(25);
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
   }
 
   @Test
@@ -51,14 +51,6 @@ final class StartupCacheTest {
     FileTime time = Files.getLastModifiedTime(jar);
     Files.setLastModifiedTime(Files.writeString(jar, "other"), time);
     assertFalse(starling("node").result().contains(USES_CACHE));
-  }
-
-  @Test
-  void anOlderJdkGetsNoneOfTheOptions() throws Exception {
-    starling("create-cache").result();
-    useJdk(21);
-    String arguments = starling("node").result();
-    assertFalse(arguments.contains(USES_CACHE) || arguments.contains("-Xlog:aot"), arguments);
   }
 
   @Test
@@ -78,10 +70,6 @@ final class StartupCacheTest {
   void aFailedRunLeavesNoCache() throws Exception {
     assertFalse(starling("create-cache", "JAVA_STATUS=1").succeeds());
     assertEquals(2, jar.getParent().toFile().list().length);
-  }
-
-  private void useJdk(int version) throws IOException {
-    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"" + version + "\"\n");
   }
 
   private void script(String name, String text) throws IOException {

@@ -1,5 +1,7 @@
 package io.starling.node.cli;
 
+import java.io.Console;
+
 /** What is known of the terminal that a command writes to. */
 public final class Terminal {
   private static final int COLUMNS_DEFAULT = 80;
@@ -19,10 +21,8 @@ public final class Terminal {
   }
 
   /** What to print before a screen is printed anew; an empty line where there is no screen. */
-  @SuppressWarnings("SystemConsoleNull") // Of the console that is asked for here it is true.
   public static String clear() {
-    // From JDK 22 to 24 the default console is there without a terminal, too.
-    System.setProperty("jdk.console", "java.base");
-    return System.console() == null ? "\n" : CLEAR;
+    Console console = System.console();
+    return console != null && console.isTerminal() ? CLEAR : "\n";
   }
 }

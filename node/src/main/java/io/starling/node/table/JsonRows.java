@@ -1,8 +1,5 @@
 package io.starling.node.table;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.starling.node.input.InputException;
 import io.starling.node.json.Json;
 import java.io.IOException;
@@ -21,6 +18,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.TokenStreamLocation;
 
 /**
  * The JSON of a Prometheus range query, or of CloudWatch's get-metric-data or
@@ -47,8 +47,8 @@ final class JsonRows implements RowSource {
       while (parser.nextToken() != null) {
         page(Json.readAny(parser));
       }
-    } catch (JsonProcessingException e) {
-      JsonLocation at = e.getLocation();
+    } catch (JacksonException e) {
+      TokenStreamLocation at = e.getLocation();
       throw new InputException(
           file,
           at == null ? "JSON" : "line " + at.getLineNr() + ", column " + at.getColumnNr(),

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.chaos.evaluation.policies.SimulatePolicyCommand;
 import io.starling.node.cli.series.Load;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import tools.jackson.jr.ob.JSON;
 
 class ScalingTrialTest {
   private static final int DAY = DemandTrace.DAY_MINUTES;

@@ -3,7 +3,6 @@ package io.starling.node.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.jr.ob.JSON;
 
 /** A Prometheus process on loopback. Reads prometheus.yml and tsdb/ in its directory. */
 final class RealPrometheus implements AutoCloseable {

@@ -3,7 +3,6 @@ package io.starling.node.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.node.admin.AdminAction;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.jr.ob.JSON;
 
 class ScrapeTargetsTest {
   private static final long HOUR = 3_600_000;

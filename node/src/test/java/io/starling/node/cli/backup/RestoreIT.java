@@ -3,7 +3,6 @@ package io.starling.node.cli.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.Screen;
 import io.starling.node.server.RealNode;
 import io.starling.node.settings.Setting;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import tools.jackson.jr.ob.JSON;
 
 class RestoreIT {
   @TempDir private Path directory;

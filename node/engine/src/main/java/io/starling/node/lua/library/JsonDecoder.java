@@ -2,24 +2,23 @@ package io.starling.node.lua.library;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.starling.node.lua.vm.Machine;
 import io.starling.node.lua.vm.Output;
 import io.starling.node.lua.vm.ScriptError;
 import io.starling.node.lua.vm.Strings;
 import io.starling.node.lua.vm.Table;
-import java.io.IOException;
 import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * One call of cjson.decode. Strings may hold any bytes, so those above 127 pass through Jackson as
@@ -52,8 +51,8 @@ final class JsonDecoder {
   }
 
   private static JsonFactoryBuilder builder() {
-    return new JsonFactoryBuilder()
-        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+    return JsonFactory.builder()
+        .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
         .enable(
             JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS,
             JsonReadFeature.ALLOW_TRAILING_DECIMAL_POINT_FOR_NUMBERS)
@@ -70,10 +69,9 @@ final class JsonDecoder {
     machine.budget().step(40);
     JsonFactory factory =
         JsonOption.DECODE_INVALID_NUMBERS.in(options) == JsonOption.ON ? LENIENT : STRICT;
-    try (JsonParser parser = factory.createParser(new Characters(json))) {
+    try (JsonParser parser =
+        factory.createParser(ObjectReadContext.empty(), new Characters(json))) {
       return readDocument(parser, json.length());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -106,7 +104,7 @@ final class JsonDecoder {
     public void close() {}
   }
 
-  private LuaValue readDocument(JsonParser parser, int length) throws IOException {
+  private LuaValue readDocument(JsonParser parser, int length) {
     try {
       if (parser.nextToken() == null) {
         throw machine.error("Expected value but found T_END at character " + (length + 1));
@@ -116,13 +114,13 @@ final class JsonDecoder {
         throw error("Expected the end but found a value", parser);
       }
       return value;
-    } catch (JsonProcessingException malformed) {
+    } catch (JacksonException malformed) {
       machine.budget().step(1000 + 10L * machine.budget().levels());
       throw error("Expected value but found invalid token", parser);
     }
   }
 
-  private LuaValue read(JsonParser parser, int depth) throws IOException {
+  private LuaValue read(JsonParser parser, int depth) {
     machine.budget().step(3);
     bufferedChars = 0;
     if (parser.currentToken().isScalarValue()) {
@@ -135,7 +133,7 @@ final class JsonDecoder {
     Table table = machine.table(0);
     for (int index = 1; !parser.nextToken().isStructEnd(); index++) {
       LuaValue key = LuaValue.valueOf(index);
-      if (parser.currentToken() == JsonToken.FIELD_NAME) {
+      if (parser.currentToken() == JsonToken.PROPERTY_NAME) {
         key = string(parser);
         parser.nextToken();
       }
@@ -145,20 +143,20 @@ final class JsonDecoder {
     return table;
   }
 
-  private LuaValue scalar(JsonParser parser) throws IOException {
+  private LuaValue scalar(JsonParser parser) {
     return switch (parser.currentToken()) {
       case VALUE_STRING -> string(parser);
       case VALUE_TRUE -> LuaValue.TRUE;
       case VALUE_FALSE -> LuaValue.FALSE;
       case VALUE_NULL -> JsonLibrary.NULL;
-      default -> machine.numbers().parse(Strings.of(parser.getText()));
+      default -> machine.numbers().parse(Strings.of(parser.getString()));
     };
   }
 
-  private LuaString string(JsonParser parser) throws IOException {
-    char[] chars = parser.getTextCharacters();
-    int from = parser.getTextOffset();
-    int length = parser.getTextLength();
+  private LuaString string(JsonParser parser) {
+    char[] chars = parser.getStringCharacters();
+    int from = parser.getStringOffset();
+    int length = parser.getStringLength();
     Output out = new Output(machine.budget(), length);
     int ascii = out.appendAscii(chars, from, length);
     String text = ascii == length ? "" : new String(chars, from + ascii, length - ascii);
@@ -172,7 +170,8 @@ final class JsonDecoder {
       } else if (Character.getType(c) == Character.SURROGATE) {
         throw error("Expected value but found invalid unicode escape code", parser);
       } else {
-        out.write(Character.toString(c).getBytes(UTF_8));
+        byte[] encoded = Character.toString(c).getBytes(UTF_8);
+        out.write(encoded, 0, encoded.length);
       }
     }
     return out.finish();
