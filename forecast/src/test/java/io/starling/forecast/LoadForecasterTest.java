@@ -68,7 +68,7 @@ class LoadForecasterTest {
         forecaster.observe(hour * HOUR_MILLIS, random.nextDouble(90, 110));
       }
       forecaster.refit();
-      Expectation unused = forecaster.ahead(Duration.ofHours(1));
+      Expectation _ = forecaster.ahead(Duration.ofHours(1));
     }
     assertTrue(pool.above(0.025) < 0.95 * before, before + ", then " + pool.above(0.025));
   }

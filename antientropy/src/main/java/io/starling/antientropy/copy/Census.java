@@ -214,7 +214,7 @@ public final class Census {
 
   private Space spaceOf(Key head) {
     long id = StoredKeys.spaceOf(head);
-    return id == 0 ? spaceZero : spaces.computeIfAbsent(id, unused -> new Space());
+    return id == 0 ? spaceZero : spaces.computeIfAbsent(id, _ -> new Space());
   }
 
   private @Nullable Space find(long id) {

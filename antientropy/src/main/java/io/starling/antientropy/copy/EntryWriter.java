@@ -65,7 +65,7 @@ final class EntryWriter {
   }
 
   private void putOne(Write.Put put, Lookup held, EntryRecord record, long growth) {
-    boolean unused = store.admit(growth, record.valueLength);
+    boolean _ = store.admit(growth, record.valueLength);
     journal.append(put);
     try {
       entries.put(held, record);

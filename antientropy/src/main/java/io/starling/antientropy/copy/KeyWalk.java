@@ -83,7 +83,7 @@ final class KeyWalk {
   }
 
   private void keep(long position, Key key, EntryHeader header) {
-    List<Key> keys = found.computeIfAbsent(position, unused -> new ArrayList<>(1));
+    List<Key> keys = found.computeIfAbsent(position, _ -> new ArrayList<>(1));
     if (wanted.test(key, header)) {
       keys.add(key);
     }

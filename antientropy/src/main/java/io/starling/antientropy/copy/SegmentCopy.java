@@ -349,7 +349,7 @@ public final class SegmentCopy {
   /** Whether the entry of a key cannot be read; false if there is none. */
   public boolean isDamaged(Key key) {
     try {
-      Entry unused = get(key);
+      Entry _ = get(key);
       return false;
     } catch (DamagedEntryException damaged) {
       return true;

@@ -62,7 +62,7 @@ final class HeldBack {
       latestInOrder = version;
     }
     return byVersion.computeIfAbsent(
-        version, unused -> new Changes(version, new ArrayList<>(), new ArrayList<>()));
+        version, _ -> new Changes(version, new ArrayList<>(), new ArrayList<>()));
   }
 
   private static long length(KeyedEntry entry) {

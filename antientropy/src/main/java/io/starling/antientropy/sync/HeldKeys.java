@@ -38,6 +38,6 @@ final class HeldKeys {
         fromRank,
         endRank,
         (leaf, key, header, value) ->
-            byLeaf.computeIfAbsent(leaf, unused -> new ArrayList<>()).add(key));
+            byLeaf.computeIfAbsent(leaf, _ -> new ArrayList<>()).add(key));
   }
 }

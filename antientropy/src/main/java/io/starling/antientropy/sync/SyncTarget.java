@@ -112,12 +112,12 @@ final class SyncTarget {
   }
 
   private void begin(EntryBegun begun) throws SyncException {
-    OpenLeaf unused = openLeaf();
+    OpenLeaf _ = openLeaf();
     entry = new IncomingEntry(begun);
   }
 
   private void begin(BatchBegun begun) throws SyncException {
-    OpenLeaf unused = openLeaf();
+    OpenLeaf _ = openLeaf();
     if (batch != null) {
       throw new SyncException(SyncFailure.FRAME_CORRUPT);
     }

@@ -48,7 +48,7 @@ final class ListVersions {
         if (writers.put(append.element(), transaction) != null) {
           throw new IllegalArgumentException("the history repeats " + append);
         }
-        appends.computeIfAbsent(transaction, unused -> new ArrayList<>()).add(append.element());
+        appends.computeIfAbsent(transaction, _ -> new ArrayList<>()).add(append.element());
       }
       case Read read -> {
         if (history.get(transaction).status() == Status.COMMITTED) {

@@ -59,7 +59,7 @@ public final class SerializabilityChecker {
     for (int i = 0; i < history.size(); i++) {
       if (history.get(i).status() == Status.COMMITTED) {
         int instant =
-            instants.computeIfAbsent(history.get(i).endedNanos(), unused -> graph.addJunction());
+            instants.computeIfAbsent(history.get(i).endedNanos(), _ -> graph.addJunction());
         graph.add(i, instant, "rt: ended before the start of");
       }
     }

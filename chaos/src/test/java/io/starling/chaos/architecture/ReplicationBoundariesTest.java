@@ -87,7 +87,7 @@ class ReplicationBoundariesTest {
   private static Map<String, Set<String>> usesWithinReplication() {
     Map<String, Set<String>> uses = new TreeMap<>();
     for (JavaClass type : PRODUCTION.that(resideInAPackage(REPLICATION))) {
-      Set<String> used = uses.computeIfAbsent(outerName(type), unused -> new TreeSet<>());
+      Set<String> used = uses.computeIfAbsent(outerName(type), _ -> new TreeSet<>());
       type.getDirectDependenciesFromSelf().stream()
           .map(dependency -> dependency.getTargetClass().getBaseComponentType())
           .filter(target -> target.getPackageName().equals(REPLICATION))

@@ -11,6 +11,7 @@ import io.starling.chaos.fuzz.PeerMessageSamples;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -66,8 +67,28 @@ class DeclarationContractTest {
     String[] parts = sample.split(" ", 2);
     ByteString recorded = ByteString.fromHex(parts[1]);
     return PeerMessageSamples.recode(parts[0], recorded.toByteArray())
-        .filter(recoded -> includes(ByteString.copyFrom(recoded), recorded))
+        .map(ByteString::copyFrom)
+        .filter(recoded ->
+            parts[0].equals("FRAME")
+                ? expanded(recoded).equals(expanded(recorded))
+                : includes(recoded, recorded))
         .isPresent();
+  }
+
+  /**
+   * A frame without its checksum, and uncompressed: releases of LZ4 write different blocks for the
+   * same bytes. The checksum is tested by decoding the recorded frame.
+   */
+  private static ByteString expanded(ByteString frame) {
+    if (frame.byteAt(1) == 0) {
+      return frame;
+    }
+    int rawLength = frame.asReadOnlyByteBuffer().getInt(2);
+    byte[] raw =
+        LZ4Factory.safeInstance()
+            .safeDecompressor()
+            .decompress(frame.substring(10).toByteArray(), rawLength);
+    return frame.substring(0, 6).concat(ByteString.copyFrom(raw));
   }
 
   private static boolean includes(ByteString current, ByteString recorded) {

@@ -128,12 +128,12 @@ enum PeerDecoder {
         new BundleReader.Receiver() {
           @Override
           public void receive(ReplicaMessage message) {
-            boolean unused = !writer.isFull() && writer.add(message);
+            boolean _ = !writer.isFull() && writer.add(message);
           }
 
           @Override
           public void receive(ForwardMessage message) {
-            boolean unused = !writer.isFull() && writer.add(message);
+            boolean _ = !writer.isFull() && writer.add(message);
           }
         });
     return Arrays.copyOf(writer.bytes(), writer.length());

@@ -56,7 +56,7 @@ public final class PeerMessageFuzz {
 
   private static long allocated(PeerDecoder decoder, byte[] message) {
     long before = THREADS.getCurrentThreadAllocatedBytes();
-    byte[] unused = decoder.recoded(message);
+    byte[] _ = decoder.recoded(message);
     return THREADS.getCurrentThreadAllocatedBytes() - before;
   }
 

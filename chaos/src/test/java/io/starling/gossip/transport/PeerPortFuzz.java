@@ -44,10 +44,10 @@ public final class PeerPortFuzz {
     while (bytes.hasRemaining() && channel.isOpen()) {
       byte[] part = new byte[Math.min(bytes.remaining(), 1 + cuts.nextInt(FRAGMENT_BYTES_MAX))];
       bytes.get(part);
-      boolean unused = channel.writeInbound(Unpooled.wrappedBuffer(part));
+      boolean _ = channel.writeInbound(Unpooled.wrappedBuffer(part));
     }
     channel.checkException();
-    boolean unused = channel.finishAndReleaseAll();
+    boolean _ = channel.finishAndReleaseAll();
   }
 
   private static AcceptorHandshake acceptor() {

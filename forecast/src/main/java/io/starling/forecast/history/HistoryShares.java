@@ -23,7 +23,7 @@ public final class HistoryShares {
   /** The same for a fraction of its load. */
   public void add(byte[] encoded, double fraction, long nowMillis) {
     LoadHistory<SegmentQuantity> part = LoadHistory.ofSegment();
-    long unused = HistoryCodec.merge(part, encoded, nowMillis);
+    long _ = HistoryCodec.merge(part, encoded, nowMillis);
     for (int i = 0; i < SAVED.size(); i++) {
       Ring ring = part.ring(SAVED.get(i));
       for (int age = ring.countSince(0) - 1; age >= 0; age--) {
@@ -54,7 +54,7 @@ public final class HistoryShares {
             for (int column = 1; column < total.length; column++) {
               packed[column] = PackedAmount.pack(total[column] * total[0] / shares);
             }
-            boolean unused = ring.merge(cell, packed);
+            boolean _ = ring.merge(cell, packed);
           });
     }
     return HistoryCodec.encode(share, 0);

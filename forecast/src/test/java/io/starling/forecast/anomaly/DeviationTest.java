@@ -15,7 +15,7 @@ final class DeviationTest {
 
   private void pass(int seconds, double level) {
     for (int i = 0; i < seconds; i++) {
-      double unused = deviation.take(second++, level + random.nextGaussian());
+      double _ = deviation.take(second++, level + random.nextGaussian());
     }
   }
 

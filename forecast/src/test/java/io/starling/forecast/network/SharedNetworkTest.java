@@ -38,7 +38,7 @@ class SharedNetworkTest {
   /** Gives it all series to learn from, and lets it learn to the end; how many steps that took. */
   private int learn() {
     for (int seed = 0; seed < SERIES; seed++) {
-      Learner unused = network.learner(past(load(seed), 24));
+      Learner _ = network.learner(past(load(seed), 24));
     }
     int steps = 0;
     while (network.train()) {

@@ -25,7 +25,7 @@ public final class OwnHostName {
 
   static void requireResolvable(Lookup lookup) throws IOException {
     try {
-      InetAddress unused = lookup.find();
+      InetAddress _ = lookup.find();
     } catch (UnknownHostException unresolved) {
       throw new IOException(
           "cannot resolve the local host name: add it to"

@@ -129,7 +129,7 @@ final class PeerMessageTransport implements Transport {
   }
 
   private void sendIfThere(PeerAddress address, byte[] bytes) {
-    var unused =
+    var _ =
         peers
             .connect(address)
             .thenAccept(node -> {

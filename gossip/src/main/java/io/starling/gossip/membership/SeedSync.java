@@ -26,7 +26,7 @@ final class SeedSync {
   void send(byte[] table) {
     for (PeerAddress seed : seeds) {
       if (!isMemberAt(seed)) {
-        var unused =
+        var _ =
             peers
                 .resolve(seed)
                 .thenAccept(found -> found.forEach(address -> sendTo(address, table)));
@@ -38,7 +38,7 @@ final class SeedSync {
     if (isMemberAt(address)) {
       return;
     }
-    var unused =
+    var _ =
         peers
             .connect(address)
             .thenAccept(node -> {

@@ -185,7 +185,7 @@ public final class StatusExchange {
       Collections.rotate(wanted, random.nextInt(wanted.size()));
       return List.copyOf(wanted.subList(0, most));
     }
-    return wanted;
+    return Collections.unmodifiableList(wanted);
   }
 
   private static boolean isNews(Entry entry, SortedMap<NodeId, Stamp> theirs, boolean complete) {

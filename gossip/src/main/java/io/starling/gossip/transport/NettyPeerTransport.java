@@ -399,7 +399,7 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
                       ? reuse(address, connected.get(), failure)
                       : adopt(address, session, loop);
               found.whenComplete((node, lost) -> {
-                boolean unused =
+                boolean _ =
                     lost == null ? outcome.complete(node) : outcome.completeExceptionally(lost);
               });
             },
@@ -477,7 +477,7 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
 
     @Override
     public void dialBack(PeerAddress address) {
-      var unused = connectToSeed(address);
+      var _ = connectToSeed(address);
     }
 
     @Override

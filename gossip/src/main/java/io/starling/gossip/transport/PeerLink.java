@@ -122,7 +122,7 @@ final class PeerLink {
     List<CompletableFuture<NodeId>> told = List.copyOf(awaiting);
     awaiting.clear();
     for (CompletableFuture<NodeId> each : told) {
-      boolean unused =
+      boolean _ =
           state == State.CONNECTED ? each.complete(peer) : each.completeExceptionally(failure);
     }
   }

@@ -73,7 +73,7 @@ final class ReadingTurn extends ChannelInboundHandlerAdapter {
 
   /** Unlike one that is executed, a task that is scheduled does not get into tasks under way. */
   private void goOnLater(ChannelHandlerContext ctx) {
-    var unused = ctx.executor().schedule(() -> goOn(ctx), 0, TimeUnit.NANOSECONDS);
+    var _ = ctx.executor().schedule(() -> goOn(ctx), 0, TimeUnit.NANOSECONDS);
   }
 
   private void goOn(ChannelHandlerContext ctx) {

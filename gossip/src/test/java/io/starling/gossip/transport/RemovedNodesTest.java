@@ -39,7 +39,7 @@ class RemovedNodesTest {
       assertEquals(removed.id, kept.connect(removed.transport.address()));
 
       kept.transport.refuse(List.of(removed.id));
-      boolean unused = removed.send(kept.id, new byte[] {1});
+      boolean _ = removed.send(kept.id, new byte[] {1});
 
       assertEquals(kept.id, refusedBy.get());
       assertEquals(0, kept.messagesWaiting());

@@ -128,14 +128,14 @@ public final class Bench implements AutoCloseable {
           new Pacing.Variable(System.nanoTime(), () -> workload.ratePerSecond() / load.clients());
       Requests requests =
           () -> new Request(random.nextDouble() < load.readRatio(), workload.nextKey(random));
-      var unused = clients.get(i).run(pacing, requests, load.pipeline(), tally);
+      var _ = clients.get(i).run(pacing, requests, load.pipeline(), tally);
     }
   }
 
   /** Puts the load on for a while and forgets what came of it, so that both sides are warm. */
   public void warmUp(Duration duration) throws InterruptedException {
     long start = System.nanoTime();
-    boolean unused = await(begin(start, start + duration.toNanos()), duration.plus(LAST_ANSWERS));
+    boolean _ = await(begin(start, start + duration.toNanos()), duration.plus(LAST_ANSWERS));
     drained();
   }
 

@@ -136,7 +136,7 @@ final class NettyClient implements Lanes, NettyLane.Listener {
       finished.complete(null);
     } else if (next < timerNanos) {
       timerNanos = next;
-      var unused = loop.schedule(this::timerEnded, Math.max(0, next - now), TimeUnit.NANOSECONDS);
+      var _ = loop.schedule(this::timerEnded, Math.max(0, next - now), TimeUnit.NANOSECONDS);
     }
   }
 

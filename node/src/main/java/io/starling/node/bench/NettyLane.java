@@ -69,7 +69,7 @@ final class NettyLane implements Lane {
             fresh.pipeline().addLast(new Answers());
           }
         };
-    ChannelFuture unused =
+    ChannelFuture _ =
         bootstrap
             .clone()
             .handler(initializer)
@@ -84,8 +84,7 @@ final class NettyLane implements Lane {
 
   private void connectLater(Channel failed) {
     if (!closed) {
-      var unused =
-          failed.eventLoop().schedule(this::connect, RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = failed.eventLoop().schedule(this::connect, RECONNECT_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -115,7 +114,7 @@ final class NettyLane implements Lane {
 
   void flush() {
     if (unsent != null && channel != null) {
-      ChannelFuture unused = channel.writeAndFlush(unsent);
+      ChannelFuture _ = channel.writeAndFlush(unsent);
       unsent = null;
     }
   }
@@ -123,7 +122,7 @@ final class NettyLane implements Lane {
   void close() {
     closed = true;
     if (channel != null) {
-      ChannelFuture unused = channel.close();
+      ChannelFuture _ = channel.close();
     }
   }
 
@@ -211,7 +210,7 @@ final class NettyLane implements Lane {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      ChannelFuture unused = context.close();
+      ChannelFuture _ = context.close();
     }
   }
 }

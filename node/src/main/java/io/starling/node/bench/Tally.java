@@ -22,7 +22,7 @@ final class Tally {
 
   /** A request failed; {@code code} is the first word of the error, or what stands for one. */
   void failed(String code) {
-    failures.computeIfAbsent(code, unused -> new LongAdder()).increment();
+    failures.computeIfAbsent(code, _ -> new LongAdder()).increment();
   }
 
   /** A request was sent on to another node. */

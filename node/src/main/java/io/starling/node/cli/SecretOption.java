@@ -46,7 +46,7 @@ public final class SecretOption {
    * unreadable or doubtful.
    */
   public Supplier<@Nullable String> following() throws CommandFailedException {
-    String unused = text();
+    String _ = text();
     return () -> {
       Path chosen = file == null ? fromEnvironment() : file;
       return reread(chosen != null && Files.isRegularFile(chosen) ? chosen : null);

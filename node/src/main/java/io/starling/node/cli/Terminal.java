@@ -21,6 +21,7 @@ public final class Terminal {
   }
 
   /** What to print before a screen is printed anew; an empty line where there is no screen. */
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null again without a terminal.
   public static String clear() {
     Console console = System.console();
     return console != null && console.isTerminal() ? CLEAR : "\n";

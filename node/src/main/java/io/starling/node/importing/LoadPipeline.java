@@ -207,7 +207,7 @@ final class LoadPipeline {
     omissions.accept(new Omission(request.key().toString(), reason, /* byCluster= */ true));
     if (request instanceof Piece piece) {
       refused.add(piece.staging());
-      boolean unused = dropsIfRefused(piece);
+      boolean _ = dropsIfRefused(piece);
     }
   }
 

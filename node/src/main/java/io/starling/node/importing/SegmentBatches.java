@@ -37,7 +37,7 @@ final class SegmentBatches {
     byte[] name = value.key().name();
     long place = value.key().database() * layout.segmentCount() + layout.segmentOfKey(name);
     long bytes = (long) VALUE_OVERHEAD_BYTES + name.length + value.payload().length;
-    Open batch = batches.computeIfAbsent(place, unused -> new Open());
+    Open batch = batches.computeIfAbsent(place, _ -> new Open());
     batch.values.add(value);
     batch.cost += cost + name.length;
     batch.bytes += bytes;

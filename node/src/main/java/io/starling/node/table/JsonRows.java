@@ -169,7 +169,7 @@ final class JsonRows implements RowSource {
                     Table.quoted(String.valueOf(time)) + " is not an unambiguous time"));
     times.add(millis);
     series
-        .computeIfAbsent(id, unused -> new Series(label, new HashMap<>()))
+        .computeIfAbsent(id, _ -> new Series(label, new HashMap<>()))
         .values()
         .put(millis, String.valueOf(value));
   }

@@ -105,7 +105,7 @@ class CountsOnNodesTest {
   void everyPathLeavesTheSameCounts() throws Exception {
     try (RealNode primary = RealNode.found(data.resolve("1"), SETTINGS)) {
       primary.await(StatusReport::ready);
-      String unused = new AdminClient(primary.admin()).act("pause-moves", Map.of(), null);
+      String _ = new AdminClient(primary.admin()).act("pause-moves", Map.of(), null);
       try (RealNode backup = primary.join(data.resolve("2"), SETTINGS);
           RealNode third = primary.join(data.resolve("3"), SETTINGS)) {
         third.awaitReady(3);

@@ -165,7 +165,7 @@ public final class WriteBehind {
 
   /** The buffered view of a segment's map. Each change must be journalled before it is made. */
   public SegmentStore open(int segment, SegmentStore map) {
-    return stores.computeIfAbsent(segment, unused -> new BufferedStore(segment, map, this));
+    return stores.computeIfAbsent(segment, _ -> new BufferedStore(segment, map, this));
   }
 
   /** Discards the changes of a segment whose map is being deleted. */
@@ -278,7 +278,7 @@ public final class WriteBehind {
 
   private void drainWhole(BufferedStore store) {
     while (store.isDraining()) {
-      long unused = store.drain(forDrains);
+      long _ = store.drain(forDrains);
     }
     draining.remove(store);
   }

@@ -17,7 +17,7 @@ public final class ChronicleRuntime {
     System.setProperty("chronicle.announcer.disable", "true");
     System.setProperty("chronicle.analytics.disable", "true");
     // Loads the native library, if it can, before an event loop has to.
-    PosixAPI unused = PosixAPI.posix();
+    PosixAPI _ = PosixAPI.posix();
   }
 
   /**
@@ -28,7 +28,7 @@ public final class ChronicleRuntime {
     if (Runtime.version().feature() >= 26) {
       Logger cleaners = Logger.getLogger("net.openhft.chronicle.core.internal.cleaner");
       cleaners.setLevel(Level.OFF);
-      var unused = CleanerServiceLocator.cleanerService();
+      var _ = CleanerServiceLocator.cleanerService();
       cleaners.setLevel(null);
     }
   }

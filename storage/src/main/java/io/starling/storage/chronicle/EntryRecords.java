@@ -54,7 +54,7 @@ final class EntryRecords implements EntryJudge {
 
   @Override
   public void discard(byte[] bytes, int keyLength, int valueOffset, int valueLength) {
-    boolean unused = readHead(bytes, keyLength, valueOffset, valueLength);
+    boolean _ = readHead(bytes, keyLength, valueOffset, valueLength);
     usedBytes -= EntrySize.of(record);
     if (record.inParts) {
       largeValues.remove(record.partsId());

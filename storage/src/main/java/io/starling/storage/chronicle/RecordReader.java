@@ -28,13 +28,13 @@ final class RecordReader {
 
   /** Reads the head of a record where it lies. The key is part of the checksum. */
   void read(byte[] key, StoredValue stored) {
-    boolean unused = readHead(stored, found.of(key, 0, key.length, /* hash= */ 0));
+    boolean _ = readHead(stored, found.of(key, 0, key.length, /* hash= */ 0));
   }
 
   /** The same of a record in part of an array. */
   void read(byte[] key, byte[] bytes, int offset, int length) {
     System.arraycopy(bytes, offset, found.head, 0, Math.min(length, RecordLayout.HEAD_LENGTH_MAX));
-    boolean unused = found.of(key, 0, key.length, /* hash= */ 0).decodeHead(length);
+    boolean _ = found.of(key, 0, key.length, /* hash= */ 0).decodeHead(length);
   }
 
   /**

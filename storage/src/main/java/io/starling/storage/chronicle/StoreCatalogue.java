@@ -81,7 +81,7 @@ public final class StoreCatalogue implements AutoCloseable {
               hooks,
               SegmentFiles.nextGeneration(directory));
       // Loads Chronicle Map here, not on the loop that creates the first store.
-      byte[] unused = MapFile.head(TableShape.ENTRIES, catalogue.heads);
+      byte[] _ = MapFile.head(TableShape.ENTRIES, catalogue.heads);
       if (found.isEmpty()) {
         // If the library does not work on this JDK, the start fails, not every incoming copy.
         MapFile.builder(TableShape.ENTRIES).create().close();

@@ -6,6 +6,7 @@ import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -179,7 +180,7 @@ public final class SegmentLayout {
               state.getRangeEnds(i),
               state.getRangeSegments(i)));
     }
-    return ranges;
+    return Collections.unmodifiableList(ranges);
   }
 
   /** The slots of a segment, in order. */

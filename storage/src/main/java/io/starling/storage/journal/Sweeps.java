@@ -48,7 +48,7 @@ public final class Sweeps implements RecordedChanges.Visitor {
   }
 
   private static void add(Map<Integer, Limits> kind, int segment, long position, Version limit) {
-    kind.computeIfAbsent(segment, unused -> new Limits()).add(position, limit);
+    kind.computeIfAbsent(segment, _ -> new Limits()).add(position, limit);
   }
 
   /** Whether a sweep after this position removes such an entry. */

@@ -27,7 +27,8 @@ public final class ChronicleHeader {
 
   /** The page for {@link FileHead#lay}. All low-level sizes of the builder must be set. */
   // Byteable has raw types, and a new map uses its file only when it is mapped.
-  @SuppressWarnings({"unchecked", "NullAway"})
+  // Chronicle Map compares keys by their bytes.
+  @SuppressWarnings({"unchecked", "NullAway", "UndefinedEquals"})
   public static byte[] of(ChronicleMapBuilder<byte[], byte[]> builder) throws IOException {
     // Never mapped: it holds no resources, and the library cannot close it.
     var map = new VanillaChronicleMap<byte[], byte[], Object>(builder);

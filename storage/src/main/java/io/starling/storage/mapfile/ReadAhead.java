@@ -51,7 +51,7 @@ public final class ReadAhead {
   private void advise(long from, long to, MAdviseFlag advice) {
     long start = from - from % OS.pageSize();
     try {
-      int unused = PosixAPI.posix().madvise(map.bsAddress() + start, to - start, advice);
+      int _ = PosixAPI.posix().madvise(map.bsAddress() + start, to - start, advice);
     } catch (RuntimeException | LinkageError noNativeCalls) {
       // The kernel goes on as before, which is only slower.
     }

@@ -35,7 +35,7 @@ public final class WritablePages {
     try {
       long length = Math.max(0, address + usedLength(geometry, address) - start);
       // The mapping is shared, so this drops only its page table; the page cache keeps all changes.
-      int unused = PosixAPI.posix().madvise(start, length, MAdviseFlag.MADV_DONTNEED);
+      int _ = PosixAPI.posix().madvise(start, length, MAdviseFlag.MADV_DONTNEED);
       return PosixAPI.posix().madvise(start, length, MADV_POPULATE_WRITE) == 0;
     } catch (RuntimeException | LinkageError | InternalError noNativeCallsOrFileFailed) {
       // The writes fault as usual, which is only slower, and meet a failed file again.

@@ -33,7 +33,7 @@ final class VersionTest {
     Version one = new Version(a, b);
     Version other = new Version(c, d);
     assertEquals(one.equals(other), one.compareTo(other) == 0);
-    assertEquals(one.compareTo(other), -other.compareTo(one));
+    assertEquals(Integer.signum(one.compareTo(other)), -Integer.signum(other.compareTo(one)));
     assertTrue(one.equals(Version.ZERO) || one.isAfter(Version.ZERO));
   }
 }

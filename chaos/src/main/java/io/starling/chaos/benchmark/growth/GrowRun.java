@@ -60,7 +60,7 @@ final class GrowRun {
     GrowReport.Moved moved;
     try (ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor()) {
       start(load);
-      var unused = clock.scheduleAtFixedRate(meter::tick, 1, 1, TimeUnit.SECONDS);
+      var _ = clock.scheduleAtFixedRate(meter::tick, 1, 1, TimeUnit.SECONDS);
       moved = runPhases(nodes, load);
     } finally {
       load.stop();

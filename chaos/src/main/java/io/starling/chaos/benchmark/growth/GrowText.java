@@ -9,6 +9,7 @@ import io.starling.chaos.harness.entries.Entries;
 import io.starling.chaos.report.Table;
 import io.starling.node.chart.HtmlPage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Renders a {@link GrowReport} as text or HTML. */
@@ -123,6 +124,6 @@ final class GrowText {
           "%,d %s errors (outcome: %s, phase: %s)"
               .formatted(error.count(), error.code(), error.outcome(), error.phase().word()));
     }
-    return lines;
+    return Collections.unmodifiableList(lines);
   }
 }

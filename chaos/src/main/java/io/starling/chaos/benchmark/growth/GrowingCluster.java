@@ -92,7 +92,7 @@ public final class GrowingCluster {
   /** Drains and stops the new node. Returns whether it was empty within the timeout. */
   boolean drain(Duration timeout, Consumer<String> status)
       throws IOException, InterruptedException {
-    String unused = operator.tell(newNode, "drain", Map.of());
+    String _ = operator.tell(newNode, "drain", Map.of());
     long deadline = System.nanoTime() + timeout.toNanos();
     int copies = Integer.MAX_VALUE;
     while (copies > 0 && System.nanoTime() - deadline < 0) {
@@ -108,7 +108,7 @@ public final class GrowingCluster {
   void pauseMoves() throws IOException {
     for (ServerProcess node : nodes.processes()) {
       if (node.isRunning()) {
-        String unused = operator.tell(node, "pause-moves", Map.of());
+        String _ = operator.tell(node, "pause-moves", Map.of());
       }
     }
   }

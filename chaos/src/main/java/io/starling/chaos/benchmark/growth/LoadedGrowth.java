@@ -106,7 +106,7 @@ public final class LoadedGrowth {
       syncs.start(0, dueNanos -> timeSync(file, syncNanos));
       rounds.run(run, cluster.manualMoves());
       syncs.finish();
-      BenchResult unused = run.awaitLoad();
+      BenchResult _ = run.awaitLoad();
       report(
           "%s%s Each seal includes a disk sync. A sync by another process took %.1f ms at p50"
               + " and %.1f ms at p99 during the rounds.",

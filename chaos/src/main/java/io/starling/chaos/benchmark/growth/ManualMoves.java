@@ -47,7 +47,7 @@ record ManualMoves(StatusReport status, @Nullable String secret) {
     NodeReport primary = node(segment.primary());
     AdminClient admin = new AdminClient(new HostAndPort(primary.host(), primary.adminPort()));
     String number = Integer.toString(segment.segment());
-    String unused = admin.act("move", Map.of("segment", number, "to", target.id()), secret);
+    String _ = admin.act("move", Map.of("segment", number, "to", target.id()), secret);
   }
 
   /** Returns false if the request is rejected, as it is when the primary has changed. */

@@ -31,7 +31,7 @@ public record ScaleBenchmark(
     for (ScaleCase size : cases) {
       BiConsumer<String, String> figures =
           (name, value) -> {
-            rows.computeIfAbsent(name, unused -> new LinkedHashMap<>()).put(size, value);
+            rows.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(size, value);
             progress.println(size + ": " + name + ": " + value);
           };
       try (Stage own = stage.nested("--segments=" + size.segments())) {

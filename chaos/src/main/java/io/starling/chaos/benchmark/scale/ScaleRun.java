@@ -44,7 +44,7 @@ final class ScaleRun {
   }
 
   void run(Duration warmUp, Duration duration) throws IOException, InterruptedException {
-    GrowingCluster unused = GrowingCluster.settled(nodes);
+    GrowingCluster _ = GrowingCluster.settled(nodes);
     BenchLoad load = fill();
     // Reads come first: they bring back the pages that the kernel reclaimed during a long load.
     throughput("GET", load.withClients(load.clients(), 1), warmUp, duration);

@@ -102,14 +102,14 @@ final class BalancerDriver {
   }
 
   void receive(NodeId from, MigrationMessage message, int second) {
-    if (message instanceof Moved moved) {
-      balancer.moved(moved, millis(second));
-    } else if (message instanceof ShedWanted request) {
-      balancer.asked(from, request, input(second), nanos(second), millis(second));
-    } else if (message instanceof TakeBack rollback) {
-      balancer.takeBack(rollback, input(second), nanos(second), millis(second));
-    } else {
-      throw new IllegalArgumentException("unexpected message from a balancer: " + message);
+    switch (message) {
+      case Moved moved -> balancer.moved(moved, millis(second));
+      case ShedWanted request ->
+          balancer.asked(from, request, input(second), nanos(second), millis(second));
+      case TakeBack rollback ->
+          balancer.takeBack(rollback, input(second), nanos(second), millis(second));
+      default ->
+          throw new IllegalArgumentException("unexpected message from a balancer: " + message);
     }
     requestMoves();
   }

@@ -96,7 +96,7 @@ final class PlacementTable {
         for (DecisionKind kind : options.policies()) {
           String name = "placement %s %s %s seed=%s".formatted(trace, row.speed, kind, seed);
           row.runs
-              .computeIfAbsent(kind, unused -> new ArrayList<>())
+              .computeIfAbsent(kind, _ -> new ArrayList<>())
               .add(queue.add(name, parameters, Totals.class, () -> start.player().apply(kind)));
         }
       }

@@ -42,7 +42,7 @@ final class Attendance {
       sentBytes[node] = lines.sentBytes(node);
     }
     lastNanos = nowNanos;
-    Latencies unused = latency.endInterval();
+    Latencies _ = latency.endInterval();
   }
 
   /**

@@ -138,12 +138,12 @@ final class DayCluster implements AutoCloseable {
 
   /** In a thread of its own: a busy node takes seconds to answer. */
   void askForDecisions() {
-    Thread unused = Thread.startVirtualThread(decisions::ask);
+    Thread _ = Thread.startVirtualThread(decisions::ask);
   }
 
   /** Likewise; what a node says counts for the time at which it has said it. */
   void askForPrimaries(Schedule schedule) {
-    Thread unused =
+    Thread _ =
         Thread.startVirtualThread(() -> {
           List<String> primaries =
               operator.segments().stream().map(SegmentReport::primary).toList();
@@ -173,7 +173,7 @@ final class DayCluster implements AutoCloseable {
 
   private void tellAll(String action) throws IOException {
     for (ServerProcess node : nodes) {
-      String unused = operator.tell(node, action, Map.of());
+      String _ = operator.tell(node, action, Map.of());
     }
   }
 

@@ -39,7 +39,7 @@ final class PastDays {
     LoggedLoad log = log(beginsAtMillis);
     for (SegmentReport segment : status.segments()) {
       String history = Base64.getEncoder().encodeToString(log.history(segment.segment()));
-      String unused =
+      String _ =
           operator.tell(
               Objects.requireNonNull(byId.get(segment.primary())),
               "history-import",
@@ -68,7 +68,7 @@ final class PastDays {
   private void addSecond(LoggedLoad log, long atMillis, double second) {
     double calls = rateAtPeak * load.total(second);
     for (int segment = 0; segment < load.segments(); segment++) {
-      boolean unused = log.add(segment, atMillis, calls * load.share(segment, second));
+      boolean _ = log.add(segment, atMillis, calls * load.share(segment, second));
     }
   }
 }

@@ -89,7 +89,7 @@ public final class Arena implements AutoCloseable {
     Place place = Place.of(options.directory());
     Arena arena = new Arena(options, staging, program(options, staging, place.directory()), place);
     try {
-      ClientPool unused = arena.clients();
+      ClientPool _ = arena.clients();
       return arena;
     } catch (RuntimeException failed) {
       arena.close();

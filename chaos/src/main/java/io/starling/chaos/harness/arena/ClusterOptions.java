@@ -161,7 +161,7 @@ public final class ClusterOptions {
       }
       requireOneOf("--durability", durability, EVERY_SECOND, "sync");
       requireOneOf("--write-level", writeLevel, QUORUM, "one", "all");
-      WorkloadSettings unused = load();
+      WorkloadSettings _ = load();
       if (formerJar != null && !Files.isRegularFile(formerJar)) {
         throw new IllegalArgumentException("--upgrade-from: no such file: " + formerJar);
       }

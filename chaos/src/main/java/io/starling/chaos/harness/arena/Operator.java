@@ -139,7 +139,7 @@ public final class Operator {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {
-        String unused = tell(node, action, parameters);
+        String _ = tell(node, action, parameters);
         return;
       } catch (IOException refused) {
         if (System.nanoTime() - deadline > 0) {

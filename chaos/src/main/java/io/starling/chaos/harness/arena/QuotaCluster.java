@@ -98,8 +98,7 @@ public final class QuotaCluster implements AutoCloseable {
   }
 
   public void pauseMoves(boolean paused) throws IOException {
-    String unused =
-        admin().act(paused ? "cluster/pause-moves" : "cluster/resume-moves", Map.of(), null);
+    String _ = admin().act(paused ? "cluster/pause-moves" : "cluster/resume-moves", Map.of(), null);
   }
 
   /** The bytes that all nodes have copied for moves so far; of a killed node, as it last said. */

@@ -40,7 +40,7 @@ public final class Registers {
     int oldest = oldest(entry);
     Answer answer = client.call(new Call.Read(entries.key(entry)));
     if (answer.outcome() instanceof Outcome.Returned(String value)) {
-      boolean unused = judge(entry, oldest, value);
+      boolean _ = judge(entry, oldest, value);
     }
     return answer;
   }

@@ -22,7 +22,7 @@ final class CloneFault {
     Path snapshot = data.resolveSibling(data.getFileName() + "-copy");
     original.pause();
     try {
-      String unused = HostCommand.run(TIMEOUT, "cp", "-aT", data.toString(), snapshot.toString());
+      String _ = HostCommand.run(TIMEOUT, "cp", "-aT", data.toString(), snapshot.toString());
     } finally {
       original.resume();
     }

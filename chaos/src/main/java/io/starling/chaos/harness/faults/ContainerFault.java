@@ -62,7 +62,7 @@ final class ContainerFault {
             .toList();
     try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
       for (Future<Reply> write : clients.invokeAll(writes)) {
-        Reply unused = write.get();
+        Reply _ = write.get();
       }
     } catch (ExecutionException lost) {
       throw new IOException(server.name() + " did not answer in a small container", lost);

@@ -40,7 +40,7 @@ record Feeling(String node, IntConsumer task, Duration timeout) {
         scene.node().server().name(),
         time -> {
           String write = "%sSET to-be-felt.%d %s PX 60000".formatted(secret, time, VALUE);
-          String unused = RedisProbe.ask(port, write);
+          String _ = RedisProbe.ask(port, write);
         },
         TIMEOUT);
   }

@@ -75,7 +75,7 @@ final class Insider {
     byte[] noise = new byte[random.nextInt(BYTES_MIN, BYTES_MAX)];
     random.nextBytes(noise);
     int kind = random.nextInt(1, PeerTransport.KIND_COUNT);
-    boolean unused = transport.send(node, kind, Unpooled.wrappedBuffer(noise));
+    boolean _ = transport.send(node, kind, Unpooled.wrappedBuffer(noise));
     Thread.sleep(BREATH_MILLIS);
   }
 }

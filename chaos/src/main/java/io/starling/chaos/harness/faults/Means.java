@@ -51,7 +51,7 @@ public enum Means {
 
   private static Optional<String> missing(String command) {
     try {
-      String unused = HostCommand.run(command, "--version");
+      String _ = HostCommand.run(command, "--version");
       return Optional.empty();
     } catch (IOException absent) {
       return Optional.of("command not found: " + command);

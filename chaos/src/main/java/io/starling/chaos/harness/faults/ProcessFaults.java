@@ -153,6 +153,6 @@ final class ProcessFaults {
   }
 
   private static void limit(String process, long files) throws IOException {
-    String unused = HostCommand.run("prlimit", "--pid", process, "--nofile=" + files + ":");
+    String _ = HostCommand.run("prlimit", "--pid", process, "--nofile=" + files + ":");
   }
 }

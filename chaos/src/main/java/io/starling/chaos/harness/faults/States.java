@@ -77,7 +77,7 @@ final class States {
   private static boolean isOrdered(
       Operator operator, ServerProcess primary, int segment, String to) {
     try {
-      String unused =
+      String _ =
           operator.tell(primary, "move", Map.of("segment", Integer.toString(segment), "to", to));
       return true;
     } catch (IOException refused) {

@@ -59,7 +59,7 @@ final class CleanupJournal {
     Files.createDirectories(place);
     try (FileChannel turn = write(place.resolve("turn"))) {
       // Released on close.
-      var unused = turn.lock();
+      var _ = turn.lock();
       settleAll(place);
       Path file = Files.createTempFile(place, Long.toString(ProcessHandle.current().pid()), SUFFIX);
       FileChannel lines = write(file);

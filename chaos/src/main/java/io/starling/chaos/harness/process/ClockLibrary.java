@@ -69,7 +69,7 @@ public final class ClockLibrary {
       Files.copy(text, source, StandardCopyOption.REPLACE_EXISTING);
     }
     Path library = directory.resolve("clocks.so");
-    String unused =
+    String _ =
         HostCommand.run(
             "cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl");
     Files.deleteIfExists(directory.resolve("libc.so.6"));

@@ -85,7 +85,7 @@ public final class Machine {
   public void stolen(long nanos) throws IOException {
     ByteBuffer digits = StandardCharsets.US_ASCII.encode(ticks(nanos));
     try (FileChannel file = FileChannel.open(processors, StandardOpenOption.WRITE)) {
-      int unused = file.write(digits, stolenAt);
+      int _ = file.write(digits, stolenAt);
     }
   }
 

@@ -102,7 +102,7 @@ public final class MemoryPressure implements AutoCloseable {
 
   /** A group with a process that is about to end cannot be deleted yet. */
   private static void end(ProcessHandle process) {
-    boolean unused = process.destroyForcibly();
+    boolean _ = process.destroyForcibly();
     process.onExit().join();
   }
 

@@ -94,7 +94,7 @@ public final class OwnDisk implements AutoCloseable {
     int file = LIBC.open(directory.toString(), DIRECTORY_CLOSE_ON_EXEC);
     byte[] how = ByteBuffer.allocate(4).order(ByteOrder.nativeOrder()).putInt(AT_ONCE).array();
     int answer = LIBC.ioctl(file, SHUT_DOWN, how);
-    int unused = LIBC.close(file);
+    int _ = LIBC.close(file);
     if (answer < 0) {
       throw new IOException(directory + ": file system shutdown failed");
     }

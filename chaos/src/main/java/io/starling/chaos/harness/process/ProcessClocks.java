@@ -74,6 +74,6 @@ public final class ProcessClocks {
     for (long value : values) {
       bytes.putLong(value);
     }
-    int unused = told.write(bytes.flip(), at);
+    int _ = told.write(bytes.flip(), at);
   }
 }

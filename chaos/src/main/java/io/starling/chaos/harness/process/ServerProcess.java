@@ -161,7 +161,7 @@ public final class ServerProcess implements AutoCloseable {
     String jcmd = OwnProgram.java().resolveSibling("jcmd").toString();
     List<String> line = new ArrayList<>(List.of(jcmd, Long.toString(pid())));
     line.addAll(List.of(command));
-    String unused = HostCommand.run(line.toArray(String[]::new));
+    String _ = HostCommand.run(line.toArray(String[]::new));
   }
 
   /** Deletes its data. Only while it does not run. The directory stays: it may be a disk. */

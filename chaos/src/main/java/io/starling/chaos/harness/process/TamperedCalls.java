@@ -31,7 +31,7 @@ public final class TamperedCalls implements AutoCloseable {
   /** Why there can be none here; empty if there can. */
   public static Optional<String> obstacle() {
     try {
-      String unused = HostCommand.run("strace", "--output=/dev/null", "true");
+      String _ = HostCommand.run("strace", "--output=/dev/null", "true");
       return Optional.empty();
     } catch (IOException refused) {
       return Optional.of("cannot trace processes (needs strace): " + refused.getMessage());
@@ -108,7 +108,7 @@ public final class TamperedCalls implements AutoCloseable {
   @Override
   public void close() {
     tracer.destroy();
-    Process unused = tracer.onExit().join();
+    Process _ = tracer.onExit().join();
     Borrowed.file(record).run();
     AtExit.remove(Borrowed.file(record));
   }

@@ -43,7 +43,7 @@ final class Tunnel implements AutoCloseable {
     request[NAME_BYTES] = (byte) FLAGS;
     request[NAME_BYTES + 1] = (byte) (FLAGS >>> Byte.SIZE);
     if (LIBC.ioctl(file, SET_INTERFACE, request) < 0) {
-      int unused = LIBC.close(file);
+      int _ = LIBC.close(file);
       throw new IOException("cannot create network interface " + name);
     }
     return new Tunnel(file);
@@ -60,12 +60,12 @@ final class Tunnel implements AutoCloseable {
 
   /** Lets a packet arrive at the interface. One that is refused is lost, as on any network. */
   void write(byte[] packet, int size) {
-    long unused = LIBC.write(file, packet, size);
+    long _ = LIBC.write(file, packet, size);
   }
 
   /** To be called when the interface was deleted: until then a read may wait on it. */
   @Override
   public void close() {
-    int unused = LIBC.close(file);
+    int _ = LIBC.close(file);
   }
 }

@@ -86,7 +86,7 @@ final class HistoryCheckQueue {
     Optional<Operation> read = insist(new Call.Read(key), client, triesMax).map(Bulk::asWritten);
     read.ifPresent(found -> {
       hear(List.of(write), List.of(found));
-      Optional<Operation> unused = insist(new Call.Delete(key), client, triesMax);
+      Optional<Operation> _ = insist(new Call.Delete(key), client, triesMax);
     });
     return read.isPresent();
   }

@@ -150,7 +150,7 @@ final class JedisStoreClient implements StoreClient, Commands {
   private Outcome performAt(JedisRedirectionException redirection, Call call) {
     try (Connection connection = connector.apply(redirection.getTargetNode())) {
       if (redirection instanceof JedisAskDataException) {
-        Object unused = connection.executeCommand(Protocol.Command.ASKING);
+        Object _ = connection.executeCommand(Protocol.Command.ASKING);
       }
       return new JedisStoreClient(new Jedis(connection), connector, Optional.empty(), () -> {})
           .perform(call);

@@ -62,7 +62,7 @@ final class ClientsRun {
     try (Jedis other = connect(cluster.processes().getLast())) {
       overload(other);
       drain(other);
-      boolean unused = all(DELIVERY, tally -> tally.count(Event.MESSAGE) >= published);
+      boolean _ = all(DELIVERY, tally -> tally.count(Event.MESSAGE) >= published);
     }
     for (Tally tally : tallies) {
       expect(tally, "messages before the restart", published, tally.count(Event.MESSAGE));
@@ -139,7 +139,7 @@ final class ClientsRun {
   }
 
   private void checkCounts(Jedis redis) throws IOException, InterruptedException {
-    boolean unused = all(DELIVERY, tally -> tally.count(Event.POP) >= pushed);
+    boolean _ = all(DELIVERY, tally -> tally.count(Event.POP) >= pushed);
     for (Application application : applications) {
       application.finish();
       Tally tally = application.tally();

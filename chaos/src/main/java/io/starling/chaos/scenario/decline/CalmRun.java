@@ -104,7 +104,7 @@ final class CalmRun {
         gusts.resume();
       }
       Thread.sleep(random.nextInt(GUST_MILLIS_MAX));
-      var unused = lookout.look();
+      var _ = lookout.look();
       double risk = lookout.risk(arena.cluster().members());
       if (step % STEPS_TO_SAY == 0) {
         progress.printf(

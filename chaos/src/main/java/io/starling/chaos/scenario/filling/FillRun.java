@@ -212,7 +212,7 @@ final class FillRun {
 
   private void tellAll(String action) throws IOException {
     for (ServerProcess node : cluster.members()) {
-      String unused = operator.tell(node, action, Map.of());
+      String _ = operator.tell(node, action, Map.of());
     }
   }
 

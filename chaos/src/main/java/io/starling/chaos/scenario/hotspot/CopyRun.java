@@ -120,7 +120,7 @@ final class CopyRun {
     // On all keys the same rate would cost far more, since writes are batched by segment.
     List<SegmentReport> spread = usable.spreadOverAllNodes(segments.size());
     // Otherwise only the nodes of the hot spot would have compiled the code for large batches.
-    int unused = cluster.overload(spread, WRITE_PERCENT, WARM_UP_SECONDS);
+    int _ = cluster.overload(spread, WRITE_PERCENT, WARM_UP_SECONDS);
     int offSeconds = settings.longControl() ? SECONDS : Controls.SECONDS;
     return Controls.play(
         cluster,

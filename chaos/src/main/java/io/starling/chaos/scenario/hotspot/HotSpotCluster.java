@@ -160,7 +160,7 @@ final class HotSpotCluster {
   }
 
   private void act(String action, Map<String, String> parameters) throws IOException {
-    String unused = nodes.admin().act(action, parameters, null);
+    String _ = nodes.admin().act(action, parameters, null);
   }
 
   /** Lifts the quota, reads all keys back, and counts those that were ever wrong. */

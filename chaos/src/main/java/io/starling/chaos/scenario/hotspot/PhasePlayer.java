@@ -74,7 +74,7 @@ final class PhasePlayer implements AutoCloseable {
     load.schedule(start, traffic);
     load.schedule(end, rates.quiet(keyCount));
     load.sleepUntil(first);
-    List<Integer> unused = cluster.nodes().sampleCpuPercents();
+    List<Integer> _ = cluster.nodes().sampleCpuPercents();
     timing.warning().give(Instant.now().plus(load.until(start)));
     if (load.until(start).isNegative()) {
       throw new IOException(name + ": the nodes did not take the warning before the hot spot");

@@ -161,7 +161,7 @@ final class MoveTrials {
       parties.target().pause();
     }
     try {
-      String unused =
+      String _ =
           operator.tell(
               parties.source(),
               "move",
@@ -207,7 +207,7 @@ final class MoveTrials {
       case DISK -> ownDisk().fill(DISK_BYTES_LEFT);
       case CUT -> {
         for (int i = 0; i < CUTS; i++) {
-          int unused = Connections.reset(parties.source().pid(), parties.target().pid());
+          int _ = Connections.reset(parties.source().pid(), parties.target().pid());
           Thread.sleep(CUT_PAUSE_MILLIS);
         }
       }

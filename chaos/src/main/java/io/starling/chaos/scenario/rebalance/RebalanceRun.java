@@ -113,7 +113,7 @@ final class RebalanceRun {
     try (OpenLoop load = OpenLoop.start(client, traffic)) {
       load.sleepUntil(settings.warmUpSeconds() - half);
     }
-    int unused = ClosedLoop.capacity(client, traffic, FOUNDERS, half);
+    int _ = ClosedLoop.capacity(client, traffic, FOUNDERS, half);
     nodes.setQuota(settings.quotaCores());
     return ClosedLoop.capacity(client, traffic, FOUNDERS, CAPACITY_SECONDS);
   }
@@ -126,7 +126,7 @@ final class RebalanceRun {
       load.sleepUntil(SETTLING_SECONDS);
       nodes.pauseMoves(false);
       // The first answers of the admin ports are costly, and must not fall into the control.
-      long unused = nodes.shippedBytes();
+      long _ = nodes.shippedBytes();
       load.sleepUntil(2 * SETTLING_SECONDS);
       StagePlayer player = new StagePlayer(nodes, load, progress);
       stages.add(player.watch(StageReport.CONTROL, CONTROL_SECONDS));

@@ -59,7 +59,7 @@ final class StagePlayer {
     shippedBytes = nodes.shippedBytes();
     first = load.nextSecond();
     load.sleepUntil(first);
-    List<Integer> unused = nodes.sampleCpuPercents();
+    List<Integer> _ = nodes.sampleCpuPercents();
   }
 
   /** A stage in which nothing is done. */
@@ -83,7 +83,7 @@ final class StagePlayer {
 
   private void watchUntil(int seconds) throws IOException, InterruptedException {
     while (cpuPercents.size() < seconds) {
-      Optional<StatusReport> unused = watchSecond();
+      Optional<StatusReport> _ = watchSecond();
     }
   }
 

@@ -38,7 +38,7 @@ final class PeakRate {
         load.sleepUntil(WARM_UP_SECONDS);
       }
       // The replayed nodes are minutes old at the peak, and have compiled far more.
-      int unused = withBacklog(cluster, traffic);
+      int _ = withBacklog(cluster, traffic);
       cluster.nodes().setQuota(settings.quotaCores());
       long capacity = withoutBacklog(cluster, traffic, withBacklog(cluster, traffic));
       int peakRate = (int) Math.ceil(OVERLOAD * (double) capacity);

@@ -99,7 +99,7 @@ final class ReplayRun {
 
   private void measure(ReplayCluster cluster, OpenLoop load, SpareWatch watch)
       throws IOException, InterruptedException {
-    List<Integer> unused = cluster.nodes().sampleCpuPercents();
+    List<Integer> _ = cluster.nodes().sampleCpuPercents();
     for (int second = 1; second <= trace.seconds(); second++) {
       load.sleepUntil(settings.warmUpSeconds() + second);
       Sample sample = new Sample(cluster.nodes().sampleCpuPercents(), watch.state());

@@ -44,7 +44,7 @@ final class NodeReader implements AutoCloseable {
       while (!Thread.currentThread().isInterrupted()) {
         int entry = random.nextInt(stored.entries().total());
         try {
-          boolean unused =
+          boolean _ =
               stored.judge(entry, stored.oldest(entry), client.get(stored.entries().key(entry)));
         } catch (JedisDataException refused) {
           failed.accept(String.valueOf(refused.getMessage()));

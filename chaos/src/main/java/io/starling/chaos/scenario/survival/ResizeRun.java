@@ -159,7 +159,7 @@ final class ResizeRun {
     List<ServerProcess> members = cluster.members();
     List<ServerProcess> leaving = members.subList(options.nodes(), members.size());
     for (ServerProcess node : leaving) {
-      String unused = operator.tell(node, "drain", Map.of());
+      String _ = operator.tell(node, "drain", Map.of());
     }
     awaitStatus(
         "the nodes are drained",

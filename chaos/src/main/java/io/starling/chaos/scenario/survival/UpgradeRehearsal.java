@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;
@@ -100,7 +101,7 @@ final class UpgradeRehearsal {
               node.formerCommand(arena.directory().resolve("old-release")),
               "feature level"));
     }
-    return checks;
+    return Collections.unmodifiableList(checks);
   }
 
   private static Check refusal(String what, List<String> command, String reason)

@@ -47,7 +47,7 @@ public final class ConfigurationLedger {
   public boolean decided(Configuration configuration) {
     Configuration known =
         decided
-            .computeIfAbsent(configuration.segment(), unused -> new TreeMap<>())
+            .computeIfAbsent(configuration.segment(), _ -> new TreeMap<>())
             .putIfAbsent(configuration.epoch(), configuration);
     if (known != null && !known.equals(configuration)) {
       throw new InvariantViolatedException(

@@ -64,7 +64,7 @@ public final class Coverage {
   /** Something happened: a constant of an enum, or a value whose type says what. */
   public void happened(Object what) {
     Object kind = what instanceof Enum<?> ? what : what.getClass();
-    counts.computeIfAbsent(kind, unused -> new long[1])[0]++;
+    counts.computeIfAbsent(kind, _ -> new long[1])[0]++;
   }
 
   /** How often each thing has happened, by name; 0 for what never has. */

@@ -62,7 +62,7 @@ public final class EntryLedger {
       }
       case Write.Floor floor ->
           floors
-              .computeIfAbsent(segment, unused -> new TreeMap<>())
+              .computeIfAbsent(segment, _ -> new TreeMap<>())
               .merge(by, floor.version(), EntryLedger::later);
       case Write.Purge purge -> {}
     }
@@ -87,8 +87,7 @@ public final class EntryLedger {
   }
 
   private void alone(int segment, Key key, Version version) {
-    Key other =
-        single.computeIfAbsent(segment, unused -> new TreeMap<>()).putIfAbsent(version, key);
+    Key other = single.computeIfAbsent(segment, _ -> new TreeMap<>()).putIfAbsent(version, key);
     if (other != null && !other.equals(key)) {
       throw new InvariantViolatedException(
           Invariant.I10, segment, version + " of " + key + " and of " + other);
@@ -106,7 +105,7 @@ public final class EntryLedger {
   }
 
   private NavigableMap<Version, KeyedEntry> writesOf(Key clientKey) {
-    return byClientKey.computeIfAbsent(clientKey, unused -> new TreeMap<>());
+    return byClientKey.computeIfAbsent(clientKey, _ -> new TreeMap<>());
   }
 
   /** Writes were acknowledged to a client at a level that a majority backs. */
@@ -146,8 +145,8 @@ public final class EntryLedger {
 
   private Known known(int segment, Key key) {
     return bySegment
-        .computeIfAbsent(segment, unused -> new TreeMap<>())
-        .computeIfAbsent(key, unused -> new Known());
+        .computeIfAbsent(segment, _ -> new TreeMap<>())
+        .computeIfAbsent(key, _ -> new Known());
   }
 
   /** An operator gives up the committed entries that none of the surviving copies holds. */

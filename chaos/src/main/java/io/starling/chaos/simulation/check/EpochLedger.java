@@ -18,7 +18,7 @@ public final class EpochLedger {
 
   /** A node says something that others rely on. */
   public void spoke(NodeId node, int segment, long epoch) {
-    spoken.computeIfAbsent(node, unused -> new TreeMap<>()).merge(segment, epoch, Math::max);
+    spoken.computeIfAbsent(node, _ -> new TreeMap<>()).merge(segment, epoch, Math::max);
   }
 
   /** A node's disk went back in time, so it has forgotten what it said. */

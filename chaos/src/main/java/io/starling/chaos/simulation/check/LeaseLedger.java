@@ -75,7 +75,7 @@ public final class LeaseLedger {
   }
 
   private Map<Long, NodeId> primariesOf(int segment) {
-    return primaries.computeIfAbsent(segment, unused -> new TreeMap<>());
+    return primaries.computeIfAbsent(segment, _ -> new TreeMap<>());
   }
 
   private void counts(Place place, Lease lease) {

@@ -166,6 +166,6 @@ public final class PrefixLedger {
   }
 
   private History history(int segment) {
-    return segments.computeIfAbsent(segment, unused -> new History());
+    return segments.computeIfAbsent(segment, _ -> new History());
   }
 }

@@ -41,8 +41,8 @@ public final class RemovalLedger {
 
   private Map<Key, Removal> removals(int segment, Version version) {
     return bySegment
-        .computeIfAbsent(segment, unused -> new TreeMap<>())
-        .computeIfAbsent(version, unused -> new TreeMap<>());
+        .computeIfAbsent(segment, _ -> new TreeMap<>())
+        .computeIfAbsent(version, _ -> new TreeMap<>());
   }
 
   /** All that nobody has asked for. */

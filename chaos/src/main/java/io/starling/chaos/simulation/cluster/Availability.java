@@ -77,7 +77,7 @@ public final class Availability {
 
   private SortedMap<NodeId, Long> sound(Configuration latest, long nowNanos) {
     TreeMap<NodeId, Long> sound =
-        soundNanos.computeIfAbsent(latest.segment(), unused -> new TreeMap<>());
+        soundNanos.computeIfAbsent(latest.segment(), _ -> new TreeMap<>());
     sound.keySet().retainAll(latest.members());
     for (NodeId member : latest.members()) {
       Replica replica = cluster.replica(member, latest.segment());

@@ -258,7 +258,7 @@ public final class Machine implements SimulatedDisk.Observer {
   void found(int featureLevel, int foundingCopies) {
     for (int segment = 0; segment < context.character().layout().segmentCount(); segment++) {
       Configuration first = Configuration.first(segment, id, featureLevel, foundingCopies);
-      boolean unused = context.witness().configurations().decided(first);
+      boolean _ = context.witness().configurations().decided(first);
       disk.storeAtRest(new SegmentRecord(ChainState.of(first), CopyMarks.EMPTY));
     }
   }
@@ -377,7 +377,7 @@ public final class Machine implements SimulatedDisk.Observer {
         segment,
         new Journalled(write.version(), disk.length() + 1),
         (known, next) -> next.version().isAfter(known.version()) ? next : known);
-    writesOfCommand.computeIfAbsent(segment, unused -> new ArrayList<>()).add(write);
+    writesOfCommand.computeIfAbsent(segment, _ -> new ArrayList<>()).add(write);
     context.witness().entries().written(id, segment, write);
     context.witness().prefixes().written(id, segment, write);
     if (context.character().mayEvict()) {

@@ -105,7 +105,7 @@ public final class NodeDispatcher implements DispatcherHost {
     if (context.sabotage().forwardsWhatWasForwarded()) {
       ReplyReceiver back =
           reply -> {
-            boolean unused = send(from, new ForwardMessage.Answer(forward.id(), reply));
+            boolean _ = send(from, new ForwardMessage.Answer(forward.id(), reply));
           };
       dispatcher.serve(request, back, machine.now());
     } else {

@@ -184,8 +184,7 @@ public final class Repartitioning {
                   cluster.machines().get(once.nextInt(cluster.machines().size())).process();
               if (cluster.incidents().happens(Incidents.Source.MOVE) && process != null) {
                 LayoutService at = serviceOf(process).layouts();
-                var unused =
-                    at.order(BY_OPERATOR, latest -> orders.next(at, latest.layout(), once));
+                var _ = at.order(BY_OPERATOR, latest -> orders.next(at, latest.layout(), once));
               }
               orderLater(orders, untilNanos);
             });

@@ -187,7 +187,7 @@ final class SimulatedPort implements PortInputs {
   }
 
   ClientConnection open(ClientSocket socket) {
-    boolean unused = port.statistics().connect(CLIENTS_MAX);
+    boolean _ = port.statistics().connect(CLIENTS_MAX);
     return port.open(socket, loop);
   }
 

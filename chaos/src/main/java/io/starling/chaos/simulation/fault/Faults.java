@@ -73,7 +73,7 @@ public final class Faults {
     this.intervalNanosMax = random.nextLong(200 * MILLI, 3000 * MILLI);
     this.durationNanosMax = random.nextLong(300 * MILLI, 6000 * MILLI);
     this.percentAtTransition = random.nextBoolean() ? 0 : random.nextInt(1, 25);
-    cluster.witness().transitions().watch(unused -> strikeAtTransition());
+    cluster.witness().transitions().watch(_ -> strikeAtTransition());
   }
 
   /** Much of what can go wrong goes wrong only just after something else has happened. */

@@ -56,7 +56,7 @@ final class Chance {
   void take(Runnable step) {
     SHUFFLES.set(new SplittableRandom(random.nextLong()));
     // Asked once, it gives the thread a seed of its own first.
-    ThreadLocalRandom unused = ThreadLocalRandom.current();
+    ThreadLocalRandom _ = ThreadLocalRandom.current();
     seedThread(random.nextLong());
     RUNNING.set(this);
     try {

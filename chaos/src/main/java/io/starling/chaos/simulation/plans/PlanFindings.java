@@ -53,13 +53,13 @@ final class PlanFindings implements PlanValidator.Findings {
     faults += report.faults();
     operations += report.operations();
     for (Fate fate : report.fates()) {
-      moves.computeIfAbsent(fate.step().number(), unused -> new MoveRecord(fate.step())).add(fate);
+      moves.computeIfAbsent(fate.step().number(), _ -> new MoveRecord(fate.step())).add(fate);
     }
   }
 
   /** A seed may do so in several excerpts. */
   void violated(long seed, Violation violation) {
-    violations.computeIfAbsent(seed, unused -> new TreeSet<>()).add(violation.text());
+    violations.computeIfAbsent(seed, _ -> new TreeSet<>()).add(violation.text());
   }
 
   @Override

@@ -129,7 +129,7 @@ final class BrokenSeal implements Sabotage {
       return false;
     }
     LateWrite made = new LateWrite(replica, client);
-    late.computeIfAbsent(known.segment(), unused -> new TreeMap<>()).put(write.version(), made);
+    late.computeIfAbsent(known.segment(), _ -> new TreeMap<>()).put(write.version(), made);
     Append append = new Append(known.segment(), known.epoch(), write);
     known.othersThan(known.primary()).forEach(member -> output.send(member, append));
     replica.learners().forEach(learner -> output.send(learner, append));

@@ -79,7 +79,7 @@ final class BrokenVotes {
     public boolean loses(NodeId to, PeerMessage message) {
       if (message instanceof PeerMessage.Agreement agreement
           && agreement.message() instanceof Prepare prepare) {
-        distracted.computeIfAbsent(to, unused -> new TreeMap<>()).put(prepare.segment(), ANSWERS);
+        distracted.computeIfAbsent(to, _ -> new TreeMap<>()).put(prepare.segment(), ANSWERS);
       }
       return false;
     }
@@ -99,7 +99,7 @@ final class BrokenVotes {
       TreeSet<Integer> refused = new TreeSet<>(answer.refused());
       for (int segment : List.copyOf(asked.keySet())) {
         refused.add(segment);
-        asked.computeIfPresent(segment, (unused, left) -> left > 1 ? left - 1 : null);
+        asked.computeIfPresent(segment, (_, left) -> left > 1 ? left - 1 : null);
       }
       return new LeaseAnswer(
           answer.nonce(), answer.loop(), answer.loopCount(), new ArrayList<>(refused));

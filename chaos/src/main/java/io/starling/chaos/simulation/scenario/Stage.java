@@ -257,7 +257,7 @@ public final class Stage {
 
   /** Bits flip in what a machine has stored. */
   public void damage(Machine machine) {
-    boolean unused = machine.disk().damage(random);
+    boolean _ = machine.disk().damage(random);
   }
 
   /** Whether all members are in sync, and nothing is damaged that nobody has noticed yet. */

@@ -31,7 +31,7 @@ public final class SnapshotParts {
       // A server frees such a part after a timeout. Here that has run already.
       return Reply.failure(ErrorCode.TRYAGAIN, "the snapshot has ended");
     }
-    List<SnapshotPart> begun = parts.computeIfAbsent(snapshot, unused -> new ArrayList<>());
+    List<SnapshotPart> begun = parts.computeIfAbsent(snapshot, _ -> new ArrayList<>());
     begun.stream().filter(part -> part.segment() == cut.segment()).forEach(SnapshotPart::close);
     begun.add(new SnapshotPart(cut));
     return Reply.array(Reply.number(machine), Reply.number(begun.size() - 1L));

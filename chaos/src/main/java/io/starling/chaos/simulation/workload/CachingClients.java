@@ -77,7 +77,7 @@ final class CachingClients extends ConnectionWorkload {
         response -> {
           for (int i = 0; response.isApplied() && i < keys.size(); i++) {
             writes
-                .computeIfAbsent(keys.get(i), unused -> new ArrayList<>())
+                .computeIfAbsent(keys.get(i), _ -> new ArrayList<>())
                 .add(new Raised(Long.parseLong(response.values().get(i)), nowNanos()));
           }
           done.run();

@@ -83,7 +83,7 @@ public final class BufferedStores {
     replay.check(/* replays= */ true);
     // From one pass for each store to one for all.
     replay.apply(1L << (journal.position() % MEMORY_DOUBLINGS));
-    long unused = notes.sync();
+    long _ = notes.sync();
   }
 
   /** The store of a segment, which is created if there is none. */

@@ -445,7 +445,7 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** Deletes a copy. */
   public void dropCopy(int segment) {
     if (hasCopy(segment)) {
-      long unused = floors().appendReset(segment);
+      long _ = floors().appendReset(segment);
       pagesBySegment.remove(segment);
       stores.drop(segment);
     }

@@ -42,7 +42,7 @@ public final class SimulatedNetwork {
       Arrays.fill(row, LinkQuality.HEALTHY);
     }
     for (RandomGenerator[] row : this.random) {
-      Arrays.setAll(row, unused -> random.split());
+      Arrays.setAll(row, _ -> random.split());
     }
   }
 

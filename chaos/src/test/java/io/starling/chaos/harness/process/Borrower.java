@@ -14,6 +14,6 @@ final class Borrower {
     CleanupJournal book = CleanupJournal.open(Path.of(arguments[0]));
     book.take(Borrowed.file(Path.of(arguments[1])));
     System.out.println("taken");
-    int unused = System.in.read();
+    int _ = System.in.read();
   }
 }

@@ -93,7 +93,7 @@ final class LinkTest {
     Link fresh = new Link(new Link.Line());
     fresh.set(condition);
     for (int packet = 0; packet < 3; packet++) {
-      long[] unused = fresh.arrivals(50, packet * 15L * MILLI, random);
+      long[] _ = fresh.arrivals(50, packet * 15L * MILLI, random);
     }
     return fresh.hits();
   }

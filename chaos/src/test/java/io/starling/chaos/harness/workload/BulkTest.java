@@ -32,7 +32,7 @@ final class BulkTest {
   @Test
   void missesAWriteThoughManyCameLater() {
     write(20);
-    Answer unused = client.call(new Call.Delete(keys.get(7)));
+    Answer _ = client.call(new Call.Delete(keys.get(7)));
     assertEquals(0, checkQueue.closeAll(client, 1));
     assertEquals(1, checkQueue.findings().lostWrites());
   }
@@ -40,7 +40,7 @@ final class BulkTest {
   @Test
   void noticesThatAValueIsNotWhole() {
     write(2);
-    Answer unused = client.call(new Call.Write(keys.getFirst(), keys.getFirst().repeat(9)));
+    Answer _ = client.call(new Call.Write(keys.getFirst(), keys.getFirst().repeat(9)));
     assertEquals(0, checkQueue.closeAll(client, 1));
     assertEquals(1, checkQueue.findings().contradictions());
   }
@@ -49,7 +49,7 @@ final class BulkTest {
   void forgivesWhatWasNotPromisedToLast() {
     long since = System.nanoTime();
     write(2);
-    Answer unused = client.call(new Call.Delete(keys.getLast()));
+    Answer _ = client.call(new Call.Delete(keys.getLast()));
     checkQueue.forgive(new Lapse(since, System.nanoTime()));
     assertEquals(0, checkQueue.closeAll(client, 1));
     assertTrue(checkQueue.findings().isClean(), () -> checkQueue.findings().toString());

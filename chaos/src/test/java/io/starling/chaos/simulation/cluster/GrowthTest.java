@@ -37,7 +37,7 @@ class GrowthTest {
   @ValueSource(longs = {1, 2})
   void noReadFailsWhileThreeNodesBecomeTwelve(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    Stage stage = new Stage(random.split(), unused -> defaultNodes(), Sabotage.NONE);
+    Stage stage = new Stage(random.split(), _ -> defaultNodes(), Sabotage.NONE);
     List<Machine> machines = stage.cluster().machines();
     stage.cluster().start(FeatureLevel.LATEST);
     stage.settle();
@@ -59,7 +59,7 @@ class GrowthTest {
     Stage stage =
         new Stage(
             new SplittableRandom(seed),
-            unused -> defaultNodes().ofSize(3, 4, new SegmentLayout(1)),
+            _ -> defaultNodes().ofSize(3, 4, new SegmentLayout(1)),
             Sabotage.NONE);
     stage.cluster().start(FeatureLevel.LATEST);
     stage.settle();
@@ -94,8 +94,7 @@ class GrowthTest {
   /** The time from the first copy until the fourth node has so many. */
   private Duration join(int queueAt, int wanted) {
     SplittableRandom random = new SplittableRandom(1);
-    Stage stage =
-        new Stage(random.split(), unused -> defaultNodes(/* zones= */ 0, 4), Sabotage.NONE);
+    Stage stage = new Stage(random.split(), _ -> defaultNodes(/* zones= */ 0, 4), Sabotage.NONE);
     List<Machine> machines = stage.cluster().machines();
     stage.cluster().start(FeatureLevel.LATEST);
     stage.settle();

@@ -37,7 +37,7 @@ public record EventSchedule(SortedMap<DimensionValue, List<KnownEvent>> events) 
           && dimensions.contains(target.name())) {
         all.computeIfAbsent(
             new DimensionValue(target.name(), target.value()),
-            unused -> registry.of(target::equals, nowMillis));
+            _ -> registry.of(target::equals, nowMillis));
       }
     }
     SortedMap<DimensionValue, List<KnownEvent>> nearest = new TreeMap<>();

@@ -43,7 +43,7 @@ final class NodeCounter {
       tally.forEachExact(count -> exact.merge(count.key(), count, Count::plus));
       tally.forEachCandidate(count -> candidates.merge(count.key(), count, Count::plus));
       tally.forEachPinned((value, counts) ->
-          bySegment.computeIfAbsent(value, unused -> new ArrayList<>()).addAll(counts));
+          bySegment.computeIfAbsent(value, _ -> new ArrayList<>()).addAll(counts));
       segments.addAll(tally.segments());
     }
     List<Count> values = new ArrayList<>(exact.values());

@@ -64,7 +64,7 @@ final class SegmentShares {
     schedule
         .events()
         .keySet()
-        .forEach(value -> sums.computeIfAbsent(value, unused -> new Sums(segmentCount)).decay());
+        .forEach(value -> sums.computeIfAbsent(value, _ -> new Sums(segmentCount)).decay());
     // The higher factor, since part of a step at a large factor would outweigh many normal steps.
     ToDoubleFunction<DimensionValue> factors =
         value ->

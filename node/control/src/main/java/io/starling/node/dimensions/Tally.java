@@ -59,7 +59,7 @@ final class Tally {
   }
 
   private Dimension dimension(DimensionValue value) {
-    return dimensions.computeIfAbsent(value.dimension(), unused -> new Dimension());
+    return dimensions.computeIfAbsent(value.dimension(), _ -> new Dimension());
   }
 
   void add(int segment, List<DimensionValue> values, boolean mayWrite) {

@@ -62,7 +62,7 @@ public final class TrackedValues {
 
   /** Tracks the pinned values, and drops others beyond the limit. */
   void select(Collection<DimensionValue> pinned) {
-    pinned.forEach(value -> values.computeIfAbsent(value, unused -> new ValueHistory(0)));
+    pinned.forEach(value -> values.computeIfAbsent(value, _ -> new ValueHistory(0)));
     for (String dimension : dimensions) {
       of(dimension).entrySet().stream()
           .filter(each -> !pinned.contains(each.getKey()))
@@ -125,9 +125,7 @@ public final class TrackedValues {
   public void restore(Saved saved, long nowMillis) {
     DimensionValue value = new DimensionValue(saved.dimension(), saved.value());
     if (isValid(value)) {
-      values
-          .computeIfAbsent(value, unused -> new ValueHistory(0))
-          .merge(saved.history(), nowMillis);
+      values.computeIfAbsent(value, _ -> new ValueHistory(0)).merge(saved.history(), nowMillis);
     }
   }
 }

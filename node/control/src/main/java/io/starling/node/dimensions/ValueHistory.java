@@ -46,7 +46,7 @@ final class ValueHistory {
 
   /** Merges a saved history, and restores the ranks from it. */
   void merge(byte[] encoded, long nowMillis) {
-    long unused = HistoryCodec.merge(history, encoded, nowMillis);
+    long _ = HistoryCodec.merge(history, encoded, nowMillis);
     if (!history.isEmpty()) {
       long last = history.lastCell(Resolution.MINUTE);
       Rate day = Rate.over(history, Resolution.MINUTE, LongStream.rangeClosed(last - 1_439, last));

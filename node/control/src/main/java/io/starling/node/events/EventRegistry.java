@@ -114,7 +114,7 @@ public final class EventRegistry {
             known != null && known.removed()
                 ? Math.max(nowMillis, known.changedAtMillis() + 1)
                 : each.changedAtMillis();
-        boolean unused =
+        boolean _ =
             merge(
                 List.of(
                     new PlannedEvent(
@@ -281,7 +281,7 @@ public final class EventRegistry {
             .filter(each -> !each.removed() && each.event().kind().equals(kind))
             .filter(each -> !each.isOver(nowMillis))
             .toList();
-    boolean unused =
+    boolean _ =
         merge(
             meant.stream()
                 .map(each -> each.takenBack(Math.max(nowMillis, each.changedAtMillis() + 1)))

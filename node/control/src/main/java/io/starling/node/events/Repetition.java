@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** How often an event comes again: at the same time of the day, the week or the year, in UTC. */
@@ -46,6 +47,6 @@ public enum Repetition {
       times++;
       next = first.plus(times, period).toInstant().toEpochMilli();
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 }

@@ -122,7 +122,7 @@ public final class HistoryExchange {
       int segment = configuration.segment();
       Part part =
           parts
-              .computeIfAbsent(segment, unused -> begin(configuration, nowMillis))
+              .computeIfAbsent(segment, _ -> begin(configuration, nowMillis))
               .ledBy(configuration.primary(), nowMillis);
       if (configuration.hasMember(self)) {
         part = part.asMember(configuration.primary().equals(self), nowMillis);

@@ -174,7 +174,7 @@ public final class LoadHistoryStore implements SegmentObserver {
    */
   public void merge(HistoryPart part, long nowMillis) {
     if (part.segment() == HistoryPart.NODE) {
-      long unused = HistoryCodec.merge(node, part.history(), nowMillis);
+      long _ = HistoryCodec.merge(node, part.history(), nowMillis);
       return;
     }
     LoadHistory<SegmentQuantity> known = segments.get(part.segment());

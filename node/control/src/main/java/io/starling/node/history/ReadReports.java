@@ -59,7 +59,7 @@ final class ReadReports {
   }
 
   private void hear(int segment, NodeId from, long reads) {
-    heard.computeIfAbsent(segment, unused -> new TreeMap<>()).merge(from, reads, Long::sum);
+    heard.computeIfAbsent(segment, _ -> new TreeMap<>()).merge(from, reads, Long::sum);
   }
 
   private void hold(int segment, ReadCount count) {
@@ -126,8 +126,7 @@ final class ReadReports {
   }
 
   private static ReadsAnswered reportTo(NodeId peer, SortedMap<NodeId, ReadsAnswered> reports) {
-    return reports.computeIfAbsent(
-        peer, unused -> new ReadsAnswered(new TreeMap<>(), new TreeMap<>()));
+    return reports.computeIfAbsent(peer, _ -> new ReadsAnswered(new TreeMap<>(), new TreeMap<>()));
   }
 
   private void updateSplit(NodeId self, Configuration configuration, long nowMillis) {
@@ -142,7 +141,7 @@ final class ReadReports {
       return;
     }
     ReadsByMember reads =
-        byMember.computeIfAbsent(segment, unused -> new ReadsByMember(configuration, nowMillis));
+        byMember.computeIfAbsent(segment, _ -> new ReadsByMember(configuration, nowMillis));
     reads.follow(configuration);
     if (fresh != null) {
       reads.add(fresh, nowMillis);

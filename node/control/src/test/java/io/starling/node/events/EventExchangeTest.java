@@ -128,7 +128,7 @@ class EventExchangeTest {
   void hasNoMoreThanItSays() {
     EventRegistry book = books.get(NODES.get(0));
     for (int hour = 0; hour <= EventRegistry.EVENTS_MAX; hour++) {
-      boolean unused = book.merge(List.of(sale(hour, 0, 9, NOW)), NOW);
+      boolean _ = book.merge(List.of(sale(hour, 0, 9, NOW)), NOW);
     }
     assertTrue(book.isFull(NOW));
     assertEquals(EventRegistry.EVENTS_MAX, book.all().size());
@@ -138,7 +138,7 @@ class EventExchangeTest {
   void thoseThatWereTakenBackMakeRoom() {
     EventRegistry book = books.get(NODES.get(0));
     for (int hour = 1; hour <= EventRegistry.EVENTS_MAX; hour++) {
-      boolean unused = book.merge(List.of(sale(hour, 0, 9, NOW)), NOW);
+      boolean _ = book.merge(List.of(sale(hour, 0, 9, NOW)), NOW);
     }
     assertTrue(book.isFull(NOW));
     assertEquals(EventRegistry.EVENTS_MAX, book.takeBack("sale", NOW));

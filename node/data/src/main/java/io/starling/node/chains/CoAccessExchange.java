@@ -75,8 +75,7 @@ public final class CoAccessExchange {
       SegmentPair pair = new SegmentPair(seen.first(), seen.second(), (float) seen.perSecond());
       SortedSet<NodeId> members = new TreeSet<>(membersOf.apply(pair.first()));
       members.addAll(membersOf.apply(pair.second()));
-      members.forEach(
-          node -> outgoing.computeIfAbsent(node, unused -> new ArrayList<>()).add(pair));
+      members.forEach(node -> outgoing.computeIfAbsent(node, _ -> new ArrayList<>()).add(pair));
     }
     return outgoing;
   }

@@ -27,9 +27,7 @@ public final class RelatedSegments {
   }
 
   private void add(int segment, int partner, double perSecond) {
-    rates
-        .computeIfAbsent(segment, unused -> new TreeMap<>())
-        .merge(partner, perSecond, Double::sum);
+    rates.computeIfAbsent(segment, _ -> new TreeMap<>()).merge(partner, perSecond, Double::sum);
   }
 
   /**

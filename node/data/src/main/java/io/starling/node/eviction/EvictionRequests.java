@@ -42,7 +42,7 @@ final class EvictionRequests {
     for (EvictableSegment segment : segments) {
       if (!segment.isPrimary() && VictimPool.evictableKeys(segment, policy) > 0) {
         NodeId primary = segment.configuration().primary();
-        byPrimary.computeIfAbsent(primary, unused -> new ArrayList<>()).add(segment);
+        byPrimary.computeIfAbsent(primary, _ -> new ArrayList<>()).add(segment);
       }
     }
     byPrimary.forEach((primary, backups) -> {

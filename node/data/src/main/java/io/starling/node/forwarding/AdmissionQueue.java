@@ -274,7 +274,7 @@ public final class AdmissionQueue {
    */
   private void delay(@Nullable NodeId node, long connection, Delayed waiting) {
     ArrayDeque<Delayed> requests =
-        delayed.computeIfAbsent(new Source(node, connection), unused -> new ArrayDeque<>());
+        delayed.computeIfAbsent(new Source(node, connection), _ -> new ArrayDeque<>());
     ArrayDeque<Delayed> later = new ArrayDeque<>(0);
     while (!requests.isEmpty() && requests.getLast().position() > waiting.position()) {
       later.addFirst(requests.removeLast());

@@ -70,7 +70,7 @@ final class AnswerSender {
         Reply.failure(
             ErrorCode.UNKNOWN,
             "the write was applied, but its reply was dropped because the peer send queue is full");
-    boolean unused = link.send(to, mayHaveWritten ? new Answer(id, lost) : new NotServedHere(id));
+    boolean _ = link.send(to, mayHaveWritten ? new Answer(id, lost) : new NotServedHere(id));
   }
 
   private static boolean isOneItem(Reply reply) {

@@ -42,7 +42,7 @@ final class BrokenLines {
       return;
     }
     losses
-        .computeIfAbsent(request.connection(), unused -> new TreeMap<>())
+        .computeIfAbsent(request.connection(), _ -> new TreeMap<>())
         .merge(
             request.segment(),
             new Loss(known, receiver.position(), nanos.getAsLong()),

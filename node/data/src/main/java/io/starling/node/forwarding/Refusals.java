@@ -37,7 +37,7 @@ final class Refusals {
       host.tellWhoLeads(from, request.segment());
     }
     boolean resuming = host.pauseOf(request.segment()) == SegmentPause.RESUMING;
-    boolean unused = host.send(from, new NotServedHere(id, resuming));
+    boolean _ = host.send(from, new NotServedHere(id, resuming));
   }
 
   /** After a lost write, the sender must decide anew about what it had sent behind it. */

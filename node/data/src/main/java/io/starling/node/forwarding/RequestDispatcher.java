@@ -297,12 +297,12 @@ public final class RequestDispatcher {
   private void sendBack(NodeId from, long id, NotServed notServed, Attempt attempt, Now now) {
     NodeId elsewhere = notServed.primary();
     if (notServed.reason() == Reason.RAMPING && elsewhere != null) {
-      boolean unused = context.send(from, new ReadElsewhere(id, elsewhere));
+      boolean _ = context.send(from, new ReadElsewhere(id, elsewhere));
       return;
     }
     Runnable refuse =
         () -> {
-          boolean unused = context.send(from, new NotServedHere(id));
+          boolean _ = context.send(from, new NotServedHere(id));
         };
     if (!attempt.isFollowerRead()) {
       refusals.refuse(from, id, attempt.request(), now.monotonicNanos());

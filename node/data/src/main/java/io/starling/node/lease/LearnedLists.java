@@ -18,7 +18,7 @@ public final class LearnedLists {
 
   /** A peer has said a list in full. */
   public void learn(NodeId peer, LeaseRequest request) {
-    lastByPeer.computeIfAbsent(peer, unused -> new TreeMap<>()).put(request.list(), request);
+    lastByPeer.computeIfAbsent(peer, _ -> new TreeMap<>()).put(request.list(), request);
   }
 
   /** What a renewal asks for; null if it means a list that is not the last one of its number. */

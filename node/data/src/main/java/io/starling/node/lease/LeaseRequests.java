@@ -62,7 +62,7 @@ public final class LeaseRequests {
         end++;
       }
       AskedList list =
-          lists.computeIfAbsent(number, unused -> new AskedList(number, HEARTBEATS_REMEMBERED));
+          lists.computeIfAbsent(number, _ -> new AskedList(number, HEARTBEATS_REMEMBERED));
       heartbeat.add(
           list.ask(
               nextNonce++, asked.subList(from, end), nowNanos, halves.suffices(peer, nowNanos)));
@@ -86,7 +86,7 @@ public final class LeaseRequests {
   }
 
   private SortedMap<Integer, AskedList> lists(NodeId peer) {
-    return listsByPeer.computeIfAbsent(peer, unused -> new TreeMap<>());
+    return listsByPeer.computeIfAbsent(peer, _ -> new TreeMap<>());
   }
 
   /** Below the loops of the node, plus 16. */

@@ -35,7 +35,7 @@ public final class SegmentRanking {
     double decay = StrictMath.pow(0.5, Math.max(0, nowNanos - rankedNanos) / HALF_LIFE_NANOS);
     rankedNanos = nowNanos;
     for (Counters counters : metrics.all()) {
-      scores.computeIfAbsent(counters.segment(), unused -> new Score(counters)).update(decay);
+      scores.computeIfAbsent(counters.segment(), _ -> new Score(counters)).update(decay);
     }
     Stream<Score> failing =
         ranked(score -> score.recentErrors)

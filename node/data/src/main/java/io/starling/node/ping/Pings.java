@@ -80,7 +80,7 @@ public final class Pings {
     peers.keySet().retainAll(new TreeSet<>(members));
     members.stream()
         .filter(member -> !member.equals(self))
-        .forEach(member -> peers.computeIfAbsent(member, unused -> new Peer(nanos)));
+        .forEach(member -> peers.computeIfAbsent(member, _ -> new Peer(nanos)));
     List<Integer> usual =
         peers.values().stream()
             .map(peer -> peer.usualMillis(nanos))

@@ -52,7 +52,7 @@ public final class RecoveryPlan {
       lostNodes.addAll(survey.removed());
       for (Survey.Segment view : survey.segments()) {
         Configuration known = view.configuration();
-        views.computeIfAbsent(known.segment(), unused -> new TreeMap<>()).put(survey.node(), view);
+        views.computeIfAbsent(known.segment(), _ -> new TreeMap<>()).put(survey.node(), view);
         latest.merge(
             known.segment(), known, (one, other) -> one.epoch() > other.epoch() ? one : other);
       }
@@ -212,8 +212,7 @@ public final class RecoveryPlan {
       if (isKnownToAll(known)) {
         NodeId primary = nextPrimary(known);
         orders
-            .computeIfAbsent(
-                known.hasMember(primary) ? primary : arbiter, unused -> new ArrayList<>())
+            .computeIfAbsent(known.hasMember(primary) ? primary : arbiter, _ -> new ArrayList<>())
             .add(new Reassignment(known.segment(), known.epoch(), primary));
       }
     }

@@ -23,7 +23,7 @@ final class AcceptedLosses {
     if (segment.isEmpty()) {
       everywhere.add(node);
     } else {
-      bySegment.computeIfAbsent(segment.getAsInt(), unused -> new TreeSet<>()).add(node);
+      bySegment.computeIfAbsent(segment.getAsInt(), _ -> new TreeSet<>()).add(node);
     }
   }
 

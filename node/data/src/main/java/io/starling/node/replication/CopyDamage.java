@@ -83,7 +83,7 @@ final class CopyDamage {
 
   /** The result of a read; empty if it failed on damage, or found new damage. */
   <T> Optional<T> tryRead(Supplier<T> read) {
-    return Optional.ofNullable(tryRead((supplier, unused) -> supplier.get(), read, this));
+    return Optional.ofNullable(tryRead((supplier, _) -> supplier.get(), read, this));
   }
 
   /**

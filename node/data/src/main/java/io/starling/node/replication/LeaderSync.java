@@ -372,7 +372,7 @@ final class LeaderSync {
   }
 
   private Shipment shipment(NodeId node) {
-    return shipments.computeIfAbsent(node, unused -> new Shipment());
+    return shipments.computeIfAbsent(node, _ -> new Shipment());
   }
 
   /** How far a learner has come. */

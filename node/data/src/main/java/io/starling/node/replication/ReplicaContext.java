@@ -185,7 +185,7 @@ public final class ReplicaContext {
   }
 
   HolderRecord holderRecord(NodeId node) {
-    return holderRecords.computeIfAbsent(node, unused -> new HolderRecord(settings.lease()));
+    return holderRecords.computeIfAbsent(node, _ -> new HolderRecord(settings.lease()));
   }
 
   public NodeId self() {

@@ -120,7 +120,7 @@ public final class ReplicaTicker {
     if (evictable.size() != replicas.size()) {
       for (Replica replica : replicas) {
         evictableBySegment.computeIfAbsent(
-            replica.segment(), unused -> new EvictableReplica(replica, context.output()));
+            replica.segment(), _ -> new EvictableReplica(replica, context.output()));
       }
       evictable = List.copyOf(evictableBySegment.values());
     }

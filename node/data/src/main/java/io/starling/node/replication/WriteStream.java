@@ -203,7 +203,7 @@ final class WriteStream implements RemovalWriter {
       Write write = toWrite(view);
       PendingWrite sent = null;
       if (commitsAtOnce() && !TransactionRecord.requiresSync(write)) {
-        long unused = apply(write);
+        long _ = apply(write);
         delivery.reached(write.version());
       } else {
         sent = send(write, 1, view.changedBytes());
@@ -245,7 +245,7 @@ final class WriteStream implements RemovalWriter {
   @Nullable Reply commit(ShortcutKey key) {
     Version version = nextVersion();
     try {
-      long unused = apply(key.toWrite(version));
+      long _ = apply(key.toWrite(version));
       delivery.reached(version);
       return null;
     } catch (StoreFullException | OutcomeUnknownException full) {

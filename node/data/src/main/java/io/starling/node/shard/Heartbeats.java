@@ -197,7 +197,7 @@ final class Heartbeats {
     for (Replica replica : primaries) {
       SegmentEpoch asked = new SegmentEpoch(replica.segment(), replica.configuration().epoch());
       for (NodeId grantor : replica.grantorsToAsk()) {
-        byGrantor.computeIfAbsent(grantor, unused -> new ArrayList<>()).add(asked);
+        byGrantor.computeIfAbsent(grantor, _ -> new ArrayList<>()).add(asked);
       }
     }
     return byGrantor;

@@ -239,7 +239,7 @@ public record LayoutOrders(
                         + " is not being split or merged, and no group in it is changing"));
     return switch (task) {
       case LayoutTask.Reslotting reslotting -> cancel(reslotting);
-      case LayoutTask.Grouping(SegmentLayout unused, KeyGroup group) ->
+      case LayoutTask.Grouping(SegmentLayout _, KeyGroup group) ->
           formingIn(segment).isEmpty() ? suspendRemoval(group) : cancelForming(segment);
     };
   }

@@ -127,7 +127,7 @@ class PipelineSimulationTest {
 
     /** The numbers of those that were evaluated, and 0. */
     NavigableSet<Integer> writesOf(long connection) {
-      return writes.computeIfAbsent(connection, unused -> new TreeSet<>(List.of(0)));
+      return writes.computeIfAbsent(connection, _ -> new TreeSet<>(List.of(0)));
     }
 
     /** Only in the end is it known which writes were turned away. */

@@ -111,7 +111,7 @@ class RequestDispatcherPipelineTest {
   @Test
   void anEarlierRequestThatComesBackPassesAnOutgrownOne() {
     List<String> first = pipeline("GET k");
-    List<String> unused = pipeline("LRANGE j 0 -1");
+    List<String> _ = pipeline("LRANGE j 0 -1");
 
     dispatcher.answered(new ForwardMessage.Answer(104, Outgrown.REPLY), now());
     dispatcher.answered(new NotServedHere(100), now());

@@ -155,7 +155,7 @@ public final class StoredSegment implements CommandServices {
             assertFalse(cleanup.maintenance().evict(key));
           }
         });
-    long unused = cleanup.maintenance().freePages();
+    long _ = cleanup.maintenance().freePages();
     enqueue(cleanup);
   }
 

@@ -224,8 +224,7 @@ final class Actor implements ReplicaOutput {
 
   @Override
   public SegmentCopy openCopy(int segment, Version floor) {
-    return copies.computeIfAbsent(
-        segment, unused -> SegmentCopy.open(segment, newStore(), log, floor));
+    return copies.computeIfAbsent(segment, _ -> SegmentCopy.open(segment, newStore(), log, floor));
   }
 
   void stopGrowth(boolean stopped) {
@@ -254,13 +253,13 @@ final class Actor implements ReplicaOutput {
 
           @Override
           public SegmentCopy adopt(DetachedCopy filled) {
-            return copies.computeIfAbsent(segment, unused -> filled.attach(segment, detached, log));
+            return copies.computeIfAbsent(segment, _ -> filled.attach(segment, detached, log));
           }
 
           @Override
           public SegmentCopy begin() {
             return copies.computeIfAbsent(
-                segment, unused -> SegmentCopy.beginLoad(segment, newStore(), log));
+                segment, _ -> SegmentCopy.beginLoad(segment, newStore(), log));
           }
 
           @Override

@@ -51,7 +51,7 @@ class EvictionTest {
   @Test
   void readsGoOnAtTheLimit() {
     limitTo(EvictionPolicy.NOEVICTION);
-    int unused = writeUntilRefused();
+    int _ = writeUntilRefused();
     assertInstanceOf(Reply.Bulk.class, primary.call(0, "GET", "key-0"));
   }
 
@@ -109,7 +109,7 @@ class EvictionTest {
   @Test
   void refusesWritesIfThePolicyAllowsNothingToBeGivenUp() {
     limitTo(EvictionPolicy.VOLATILE_TTL);
-    int unused = writeUntilRefused();
+    int _ = writeUntilRefused();
   }
 
   @Test

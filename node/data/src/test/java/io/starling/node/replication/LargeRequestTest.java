@@ -100,7 +100,7 @@ class LargeRequestTest {
   @EnumSource(names = {"LOCK", "FETCH", "STAGE", "PREPARE", "DECIDE", "RESOLVE"})
   void aDriverThatDiesLeavesAllOrNothing(KindCase kind) {
     onStep(kind, kind == KindCase.DECIDE ? 1 : 2, () -> cluster.workers.dead = true);
-    CompletableFuture<Reply> unused = cluster.multi(REPLACE_MOST);
+    CompletableFuture<Reply> _ = cluster.multi(REPLACE_MOST);
     cluster.awaitUntil("the step", () -> cluster.workers.dead);
 
     boolean decided = kind == KindCase.DECIDE || kind == KindCase.RESOLVE;
@@ -213,7 +213,7 @@ class LargeRequestTest {
 
   @Test
   void aWaitBeyondTheSettingNamesIt() {
-    Runnable unused = holdTheList();
+    Runnable _ = holdTheList();
     cluster.limits = new LargeLimits(1, 1, Duration.ofSeconds(1), Duration.ofSeconds(2));
     cluster.turnLimits = TurnLimits.DEFAULT;
     assertEquals(LargeLock.TIMED_OUT, cluster.await(cluster.multi("INCR c; LLEN b")));
@@ -235,7 +235,7 @@ class LargeRequestTest {
   @Test
   void aSnapshotWaitsForARequestThatHasReleasedASegment() {
     cluster.lost = Step::hasDecide;
-    CompletableFuture<Reply> unused = cluster.multi("GET c; LTRIM b 100 199");
+    CompletableFuture<Reply> _ = cluster.multi("GET c; LTRIM b 100 199");
     cluster.awaitUntil("the Decide step", () -> cluster.lastLost != null);
     assertEquals(Reply.OK, cluster.await(cluster.plain(1, "SET c later")));
 
@@ -263,7 +263,7 @@ class LargeRequestTest {
 
   @Test
   void aMoveWaitsForItButNotForEver() {
-    Runnable unused = holdTheList();
+    Runnable _ = holdTheList();
     TestNode primary = cluster.group.awaitPrimary(0);
     Configuration known = primary.replica(0).configuration();
     primary

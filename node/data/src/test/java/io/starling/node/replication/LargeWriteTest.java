@@ -72,7 +72,7 @@ class LargeWriteTest {
     ensemble.actor('b').syncFirst();
     ensemble.actor('b').holdDisk();
     ensemble.hold("a>b");
-    RecordedReplies unused = ensemble.submit('a', LARGE);
+    RecordedReplies _ = ensemble.submit('a', LARGE);
     ensemble.pass(600);
     assertFalse(ensemble.onTheWay("a>b", PresenceWanted.class).isEmpty());
     ensemble.release("a>b");
@@ -85,7 +85,7 @@ class LargeWriteTest {
   void nobodyIsGivenUpWhileItsBytesMayBeOnTheirWay() {
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    RecordedReplies unused = ensemble.submit('a', LARGE);
+    RecordedReplies _ = ensemble.submit('a', LARGE);
     ensemble.pass(1_300);
     assertFalse(ensemble.replica('a').grantorsToAsk().isEmpty());
     ensemble.pass(200);

@@ -217,7 +217,7 @@ class LeaderTest {
     for (int i = 1; i <= 33; i++) {
       Entry entry = Entry.of(new Version(1, i), EntryHeader.NEVER, 0, large);
       List<KeyedEntry> only = List.of(new KeyedEntry(Key.of("k" + i), entry));
-      long unused = ensemble.replica('a').copy().apply(new Write.Put(entry.version(), only));
+      long _ = ensemble.replica('a').copy().apply(new Write.Put(entry.version(), only));
       command.append(" k").append(i).append(" small");
     }
     assertEquals("ERR", ensemble.submit('a', command.toString()).toString());

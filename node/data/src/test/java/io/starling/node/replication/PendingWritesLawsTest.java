@@ -68,7 +68,7 @@ class PendingWritesLawsTest {
 
   private static void hold(
       PendingWrites pending, SortedMap<Long, Noted> book, long sequence, int slot) {
-    PendingWrite unused = pending.held(sequence, slot, true);
+    PendingWrite _ = pending.held(sequence, slot, true);
     Noted noted = book.get(sequence);
     if (noted != null) {
       noted.holders.add(slot);

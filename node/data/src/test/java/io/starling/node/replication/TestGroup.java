@@ -47,7 +47,7 @@ final class TestGroup {
       byId.put(id, node);
     }
     for (int segment = 0; segment < segments; segment++) {
-      TestNode unused = awaitPrimary(segment);
+      TestNode _ = awaitPrimary(segment);
     }
   }
 

@@ -94,7 +94,7 @@ final class TestNode implements ShardOutput {
     List<byte[]> arguments =
         Arrays.stream(words).map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
     List<Reply> replies = new ArrayList<>();
-    Evaluation unused =
+    Evaluation _ =
         shard.submit(
             new SegmentRequest(segment, arguments, Levels.DEFAULT), replies::add, group.now());
     group.deliver();
@@ -150,7 +150,7 @@ final class TestNode implements ShardOutput {
     refuseUnless(roomForCopies);
     FlawedStore store =
         stores.computeIfAbsent(
-            segment, unused -> new FlawedStore(key -> shard.foundDamaged(segment, key)));
+            segment, _ -> new FlawedStore(key -> shard.foundDamaged(segment, key)));
     return SegmentCopy.open(segment, store, newLog(), floor);
   }
 

@@ -82,7 +82,7 @@ class TransferTest {
         SOURCE, change.transfer().keys().toBuilder().setBytesMax(1 << 20).build(), found::complete);
     assertInstanceOf(Reply.Bulk.class, cluster.await(found));
     cluster.lost = lost;
-    CompletableFuture<Reply> unused = start(change);
+    CompletableFuture<Reply> _ = start(change);
     cluster.awaitUntil("the step", () -> cluster.lastLost != null);
   }
 

@@ -36,7 +36,7 @@ class WholeSegmentLocksTest {
 
     void repeat(Supplier<CompletableFuture<Reply>> request) {
       long began = ticks();
-      CompletableFuture<Void> unused =
+      CompletableFuture<Void> _ =
           request
               .get()
               .thenAccept(reply -> {

@@ -39,7 +39,7 @@ final class CommandNames {
     for (Command command : CommandTable.byId()) {
       List<String> names = new ArrayList<>(List.of("@all", command.name(), parent(command.name())));
       command.categories().forEach(category -> names.add("@" + category.redisName()));
-      names.forEach(name -> ids.computeIfAbsent(name, unused -> new BitSet()).set(command.id()));
+      names.forEach(name -> ids.computeIfAbsent(name, _ -> new BitSet()).set(command.id()));
     }
     return ids;
   }

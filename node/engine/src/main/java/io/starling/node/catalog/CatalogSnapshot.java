@@ -47,7 +47,7 @@ public final class CatalogSnapshot {
               put.name(), old != null && Arrays.equals(old, put.value()) ? old : put.value());
         }
         case CatalogChange.Delete delete -> entries.remove(delete.name());
-        case CatalogChange.Clear unused -> entries.clear();
+        case CatalogChange.Clear _ -> entries.clear();
       }
     }
     edited.entrySet().removeIf(each -> each.getValue().equals(section(each.getKey())));

@@ -39,7 +39,7 @@ public final class Maintenance {
 
   /** Removes a head if its deadline has passed. */
   public void expire(Key stored) {
-    EntryHeader unused = heads.header(stored);
+    EntryHeader _ = heads.header(stored);
   }
 
   /** Removes a head if this time has reached its deadline; otherwise returns its header, if any. */

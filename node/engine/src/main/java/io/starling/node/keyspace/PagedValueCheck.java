@@ -179,6 +179,6 @@ public final class PagedValueCheck {
   }
 
   private PageFile file(long id) {
-    return files.computeIfAbsent(id, unused -> new PageFile());
+    return files.computeIfAbsent(id, _ -> new PageFile());
   }
 }

@@ -48,7 +48,7 @@ public final class Subscriptions {
   }
 
   public void add(SubscriptionKind kind, Key name, Listener listener) {
-    if (byName(kind).computeIfAbsent(name, unused -> new LinkedHashSet<>(2)).add(listener)) {
+    if (byName(kind).computeIfAbsent(name, _ -> new LinkedHashSet<>(2)).add(listener)) {
       bytes += bytesOf(kind, name);
     }
     if (kind == SubscriptionKind.PATTERN) {
@@ -205,7 +205,7 @@ public final class Subscriptions {
   }
 
   private Map<Key, Set<Listener>> byName(SubscriptionKind kind) {
-    return listeners.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
+    return listeners.computeIfAbsent(kind, _ -> new LinkedHashMap<>());
   }
 
   private Set<Listener> listenersOf(SubscriptionKind kind, Key name) {

@@ -42,7 +42,7 @@ final class KeyReaders {
 
   void add(int segment, Key key, TrackedClient client) {
     Map<Key, Set<TrackedClient>> keys =
-        segments.computeIfAbsent(segment, unused -> new LinkedHashMap<>());
+        segments.computeIfAbsent(segment, _ -> new LinkedHashMap<>());
     Set<TrackedClient> readers = keys.putIfAbsent(key, client.alone());
     if (readers == null) {
       count(key, client.alone(), 1);
@@ -88,7 +88,7 @@ final class KeyReaders {
       if (which.test(key)) {
         count(key, entry.getValue(), -1);
         for (TrackedClient reader : entry.getValue()) {
-          byReader.computeIfAbsent(reader, unused -> new ArrayList<>()).add(key);
+          byReader.computeIfAbsent(reader, _ -> new ArrayList<>()).add(key);
         }
         entries.remove();
       }

@@ -53,8 +53,8 @@ final class PrefixReaders {
     for (Key prefix : prefixes) {
       count += client.prefixes().add(prefix) ? 1 : 0;
       byLength
-          .computeIfAbsent(prefix.length(), unused -> new LinkedHashMap<>())
-          .computeIfAbsent(prefix, unused -> new LinkedHashSet<>())
+          .computeIfAbsent(prefix.length(), _ -> new LinkedHashMap<>())
+          .computeIfAbsent(prefix, _ -> new LinkedHashSet<>())
           .add(client);
     }
   }
@@ -100,7 +100,7 @@ final class PrefixReaders {
       for (Key key : keys) {
         Key prefix = key.length() < length ? null : Key.of(Arrays.copyOf(key.bytes(), length));
         if (prefix != null && prefixes.containsKey(prefix)) {
-          matches.computeIfAbsent(prefix, unused -> new ArrayList<>()).add(key);
+          matches.computeIfAbsent(prefix, _ -> new ArrayList<>()).add(key);
         }
       }
       matches.forEach((prefix, matched) -> {

@@ -340,7 +340,7 @@ class TrackingSimulationTest {
         request(
             () -> {
               known = actual.generation(owner(key)) > known.version() ? actual : known;
-              seen[0] = values.computeIfAbsent(key, unused -> new Value());
+              seen[0] = values.computeIfAbsent(key, _ -> new Value());
               if (byScript && bug != Bug.SCRIPT_READS_IGNORED) {
                 feeds[owner(key)].publish(ChangeNotice.Kind.READ, tracked.id(), List.of(key));
               }

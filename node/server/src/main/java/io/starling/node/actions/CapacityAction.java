@@ -24,7 +24,7 @@ record CapacityAction(NodeId self, GrowthMonitor growth, ControlTurn turn) imple
     if (!from.matches("\\d{1,5}")) {
       throw new IllegalArgumentException("from must be a segment number");
     }
-    return turn.of(unused -> report(Integer.parseInt(from))).perform(parameters);
+    return turn.of(_ -> report(Integer.parseInt(from))).perform(parameters);
   }
 
   private Outcome report(int from) {

@@ -54,7 +54,7 @@ final class AdminLimits {
   private static void admit(Channel channel, AtomicInteger connections) {
     channel.closeFuture().addListener(closed -> connections.decrementAndGet());
     if (connections.incrementAndGet() > CONNECTIONS_MAX) {
-      ChannelFuture unused = channel.close();
+      ChannelFuture _ = channel.close();
     }
   }
 

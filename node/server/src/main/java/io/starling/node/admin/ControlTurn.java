@@ -21,7 +21,7 @@ public record ControlTurn(ExecutorService control) {
       try {
         return turn.get(SECONDS_MAX, TimeUnit.SECONDS);
       } catch (TimeoutException e) {
-        boolean unused = turn.cancel(/* mayInterruptIfRunning= */ false);
+        boolean _ = turn.cancel(/* mayInterruptIfRunning= */ false);
         return new Refused("timed out because the node is busy; the action may still be applied");
       } catch (ExecutionException e) {
         return new Refused("the action failed: " + e.getCause());

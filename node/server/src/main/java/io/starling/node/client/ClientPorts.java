@@ -206,7 +206,7 @@ public final class ClientPorts implements AutoCloseable {
 
   private void watchTimeouts() {
     memory.tick();
-    long unused = info.samplePeak();
+    long _ = info.samplePeak();
     long now = System.nanoTime();
     for (ClientConnection connection : directory.all()) {
       connection.closeIfOverdue(now);

@@ -75,7 +75,7 @@ record DurabilityCommands(SharedSync sync, ClusterView cluster, Saves saves) {
     if (timeoutMillis > 0) {
       result.completeOnTimeout(NOT_SYNCED, timeoutMillis, TimeUnit.MILLISECONDS);
     }
-    Future<?> unused = result.thenAcceptAsync(reply::receive, connection.loop());
+    Future<?> _ = result.thenAcceptAsync(reply::receive, connection.loop());
     sync.request(outcome -> result.complete(outcome instanceof Reply.Failure ? outcome : synced));
   }
 

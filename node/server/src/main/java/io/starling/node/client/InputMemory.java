@@ -165,7 +165,7 @@ final class InputMemory implements RequestDecoder.Memory {
   void dispatched(PendingReply reply) {
     long queuedBytes = session.queuedBytes();
     if (queuedBytes > RequestDecoder.FREE_BYTES) {
-      boolean unused = growTo(queuedBytes, /* last= */ false);
+      boolean _ = growTo(queuedBytes, /* last= */ false);
     } else if (reservation != null) {
       reservation.complete();
       reply.hold(reservation);

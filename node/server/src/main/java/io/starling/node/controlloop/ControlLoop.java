@@ -210,7 +210,7 @@ public final class ControlLoop {
    */
   public void start(Consumer<Runnable> around) {
     started = true;
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> guarded(() -> tickUnlessIdle(around)), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }

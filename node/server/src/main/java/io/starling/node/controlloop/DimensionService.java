@@ -91,7 +91,7 @@ public final class DimensionService {
     after(0, this::load);
     started = true;
     scheduleStep(node.clock().millis(), gather);
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> guarded(this::saveAndLearn), SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
   }
@@ -118,7 +118,7 @@ public final class DimensionService {
         node.configurations().all().stream().map(Configuration::primary).toList(), endMillis);
     int stride = Math.clamp(Math.ceilDiv(node.liveNodes().size(), CALLS_PER_STEP), 1, STRIDE_MAX);
     if (endMillis / STEP_MILLIS % stride == 0) {
-      var unused = gather.get().thenAccept(parts -> after(0, () -> record(parts, endMillis)));
+      var _ = gather.get().thenAccept(parts -> after(0, () -> record(parts, endMillis)));
     }
   }
 
@@ -165,7 +165,7 @@ public final class DimensionService {
   }
 
   private void saveAndLearn() {
-    var unused = save(tracker);
+    var _ = save(tracker);
     tracker
         .seenEffects()
         .forEach(
@@ -200,11 +200,11 @@ public final class DimensionService {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    var unused = thread.shutdownNow();
+    var _ = thread.shutdownNow();
   }
 
   private void after(long millis, Runnable task) {
-    var unused = thread.schedule(() -> guarded(task), millis, TimeUnit.MILLISECONDS);
+    var _ = thread.schedule(() -> guarded(task), millis, TimeUnit.MILLISECONDS);
   }
 
   private static void guarded(Runnable task) {

@@ -88,7 +88,7 @@ public final class EventService implements Announcements {
                 PeerMessages.send(transport, to, PeerKind.EVENTS, EventCodec.encode(message)));
     byte[] record = metadata.get(RECORD);
     if (record != null && EventCodec.decode(record) instanceof EventsReply kept) {
-      boolean unused = registry.merge(kept.events(), clock.millis());
+      boolean _ = registry.merge(kept.events(), clock.millis());
     }
     PeerMessages.listen(transport, PeerKind.EVENTS, control, this::receive);
   }
@@ -174,7 +174,7 @@ public final class EventService implements Announcements {
   }
 
   private void keep() {
-    long unused = metadata.put(RECORD, EventCodec.encode(new EventsReply(registry.all())));
+    long _ = metadata.put(RECORD, EventCodec.encode(new EventsReply(registry.all())));
 
     diskThread.whenMetadataSynced(ImmediateEventExecutor.INSTANCE, () -> {}, barrier.begin());
   }

@@ -166,7 +166,7 @@ public final class LayoutService {
     }
     CompletableFuture<Reply> result = new CompletableFuture<>();
     openOrders.incrementAndGet();
-    var unused = result.thenRun(openOrders::decrementAndGet);
+    var _ = result.thenRun(openOrders::decrementAndGet);
     afterSurvey(() -> record(reason, change, result::complete), result::complete);
     return result;
   }
@@ -263,7 +263,7 @@ public final class LayoutService {
 
   private void restore(int segment, boolean swept) {
     if (swept) {
-      var unused =
+      var _ =
           order("It was lost with the segment's data.", orders -> orders.restore(segment))
               .thenRun(() -> restoring.remove(segment));
     } else {

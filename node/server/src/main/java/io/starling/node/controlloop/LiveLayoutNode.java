@@ -62,7 +62,7 @@ record LiveLayoutNode(NodeParts node) implements LayoutNode {
 
   @Override
   public void after(long delayNanos, Runnable task) {
-    var unused = first().eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    var _ = first().eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
   }
 
   @Override

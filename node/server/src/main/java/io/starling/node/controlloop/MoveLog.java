@@ -83,7 +83,7 @@ public final class MoveLog {
   }
 
   private void add(String what, MoveView move) {
-    groups.computeIfAbsent(what, unused -> new Group()).add(move);
+    groups.computeIfAbsent(what, _ -> new Group()).add(move);
   }
 
   private static String names(List<NodeId> nodes) {

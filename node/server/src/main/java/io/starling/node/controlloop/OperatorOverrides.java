@@ -83,7 +83,7 @@ public final class OperatorOverrides {
     disk.whenMetadataSynced(
         loop,
         () -> {
-          long unused = metadata.put(record, text.getBytes(StandardCharsets.US_ASCII));
+          long _ = metadata.put(record, text.getBytes(StandardCharsets.US_ASCII));
         },
         () -> {
           synced.run();

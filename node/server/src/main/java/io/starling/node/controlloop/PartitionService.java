@@ -212,13 +212,13 @@ public final class PartitionService {
 
     @Override
     public void findCold(Consumer<List<Integer>> result) {
-      var unused = coldSegments.get().thenAcceptAsync(result, thread);
+      var _ = coldSegments.get().thenAcceptAsync(result, thread);
     }
 
     /** One that is refused comes up again while its reason lasts. */
     @Override
     public void order(String reason, Function<LayoutOrders, LayoutChange> change) {
-      var unused = layouts.order(reason, orders -> change.apply(orders.automatically()));
+      var _ = layouts.order(reason, orders -> change.apply(orders.automatically()));
     }
 
     @Override

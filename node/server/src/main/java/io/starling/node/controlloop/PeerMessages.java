@@ -17,7 +17,7 @@ public final class PeerMessages {
 
   /** Sends a message or drops it: every control protocol repeats what is not answered. */
   public static void send(PeerTransport transport, NodeId to, int kind, byte[] bytes) {
-    boolean unused = transport.send(to, kind, (ByteBuf out) -> out.writeBytes(bytes));
+    boolean _ = transport.send(to, kind, (ByteBuf out) -> out.writeBytes(bytes));
   }
 
   /**
@@ -27,7 +27,7 @@ public final class PeerMessages {
       PeerTransport transport, int kind, Executor executor, BiConsumer<NodeId, byte[]> handler) {
     transport.onMessage(
         kind,
-        (unused, from, payload) -> {
+        (_, from, payload) -> {
           byte[] bytes = ByteBufUtil.getBytes(payload);
           executor.execute(() -> {
             try {

@@ -35,7 +35,7 @@ final class RememberedFailures {
     }
     PastFailures now = known.failed(epochSecond);
     String text = now.ofDay() + " " + now.ofMonth() + " " + now.atSecond();
-    long unused = metadata.put(RECORD, text.getBytes(StandardCharsets.US_ASCII));
+    long _ = metadata.put(RECORD, text.getBytes(StandardCharsets.US_ASCII));
     return now;
   }
 
@@ -52,7 +52,7 @@ final class RememberedFailures {
 
   /** Written with the next sync of the metadata. */
   static void keep(MetadataStore metadata, FailureModel learned) {
-    long unused = metadata.put(MODEL, learned.toBytes());
+    long _ = metadata.put(MODEL, learned.toBytes());
   }
 
   private static PastFailures parse(byte @Nullable [] record) {

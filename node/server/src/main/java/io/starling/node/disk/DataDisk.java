@@ -409,7 +409,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
 
   @Override
   public void dropCopy(int segment) {
-    long unused = logOf(segment).appendReset(segment);
+    long _ = logOf(segment).appendReset(segment);
     counts.take(segment);
     buffers.drop(segment);
     stores.drop(segment, fileOperations);
@@ -418,7 +418,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   @Override
   public boolean maintainStores(int loop, int loopCount, long nowNanos) {
     return maintenanceByLoop
-        .computeIfAbsent(loop, unused -> stores.maintenance(segment -> segment % loopCount == loop))
+        .computeIfAbsent(loop, _ -> stores.maintenance(segment -> segment % loopCount == loop))
         .step(nowNanos);
   }
 

@@ -145,7 +145,7 @@ final class DirtyStores {
     beginSync();
     endSync(loads::raise);
     try {
-      long unused = metadata.sync();
+      long _ = metadata.sync();
     } catch (StoreFullException full) {
       // The replay then repeats their records.
     }

@@ -44,15 +44,15 @@ final class DiskUpkeep implements DiskThread.Disk {
   @Override
   public void syncLog() {
     files.stores().syncNames();
-    long unused = files.journal().sync();
+    long _ = files.journal().sync();
   }
 
   @Override
   public void syncMetadata() {
     try {
-      long unused = files.metadata().sync();
+      long _ = files.metadata().sync();
     } catch (StoreFullException full) {
-      boolean unused = files.ballast().makeRoomFor(0);
+      boolean _ = files.ballast().makeRoomFor(0);
       throw full;
     }
   }

@@ -73,7 +73,7 @@ final class FileLosses implements LossListener {
   /** The keys to which the replay will write a large value. */
   private Set<Key> scanJournal() {
     Set<Key> keys = new HashSet<>();
-    ReplaySummary unused =
+    ReplaySummary _ =
         journal.replay(
             loads.validRecords(),
             (position, record) -> {

@@ -21,7 +21,7 @@ public final class RecordedSegments {
 
   public void put(SegmentRecord record) {
     int segment = record.chain().known().segment();
-    long unused = metadata.put(PREFIX + segment, ReplicaCodec.encode(record));
+    long _ = metadata.put(PREFIX + segment, ReplicaCodec.encode(record));
     puts.incrementAndGet();
   }
 

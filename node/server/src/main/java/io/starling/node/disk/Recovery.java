@@ -103,13 +103,13 @@ final class Recovery {
   /** What the process before this one has acknowledged may still be in memory only. */
   private void noteSync(FileJournal journal) {
     if (settings.syncBeforeAcknowledging()) {
-      long unused = journal.sync();
+      long _ = journal.sync();
       noteDurability("sync");
     }
   }
 
   private void noteDurability(String durability) {
-    long unused = metadata.put(DURABILITY, durability.getBytes(StandardCharsets.UTF_8));
+    long _ = metadata.put(DURABILITY, durability.getBytes(StandardCharsets.UTF_8));
     metadata.sync();
   }
 
@@ -140,7 +140,7 @@ final class Recovery {
     }
     judge(stores.openings(), replay);
     judgeMissing(stores);
-    long unused = metadata.sync();
+    long _ = metadata.sync();
     noteSync(journal);
   }
 
@@ -214,7 +214,7 @@ final class Recovery {
   /** Marks a copy and syncs the mark. */
   void markDurably(int segment, UnaryOperator<CopyMarks> change) {
     mark(segment, change);
-    long unused = metadata.sync();
+    long _ = metadata.sync();
   }
 
   private void mark(int segment, UnaryOperator<CopyMarks> change) {

@@ -160,7 +160,7 @@ final class WriteBuffers implements DiskSpace {
           backlog.addAll(bufferOf(loop).backlog());
         };
     await(inEachLoop(stop), deadlineNanos);
-    long unused = journal.sync();
+    long _ = journal.sync();
     WriteBackPlan plan =
         new WriteBackPlan(
             List.copyOf(backlog), settings.checkpointBytes(), System.nanoTime(), deadlineNanos);

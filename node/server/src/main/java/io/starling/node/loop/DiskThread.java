@@ -299,7 +299,7 @@ public final class DiskThread implements AutoCloseable {
   private static void tell(List<Waiting> waiting) {
     Map<EventExecutor, List<Runnable>> byLoop = new LinkedHashMap<>();
     for (Waiting each : waiting) {
-      byLoop.computeIfAbsent(each.loop(), unused -> new ArrayList<>()).add(each.then());
+      byLoop.computeIfAbsent(each.loop(), _ -> new ArrayList<>()).add(each.then());
     }
     byLoop.forEach((loop, all) -> loop.execute(() -> runAll(all)));
   }

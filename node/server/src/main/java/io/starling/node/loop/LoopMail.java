@@ -26,7 +26,7 @@ final class LoopMail {
   }
 
   void post(NodeLoop to, Runnable task) {
-    List<Runnable> tasks = byLoop.computeIfAbsent(to, unused -> new ArrayList<>());
+    List<Runnable> tasks = byLoop.computeIfAbsent(to, _ -> new ArrayList<>());
     tasks.add(task);
     if (tasks.size() == TASKS_MAX) {
       byLoop.remove(to);

@@ -43,17 +43,17 @@ record LoopOutput(
 
   @Override
   public void send(NodeId to, LeaseMessage message) {
-    boolean unused = peers.send(to, PeerKind.LEASE, LeaseCodec.toProto(message));
+    boolean _ = peers.send(to, PeerKind.LEASE, LeaseCodec.toProto(message));
   }
 
   @Override
   public void send(NodeId to, ReplicaMessage message) {
-    boolean unused = peers.send(to, message);
+    boolean _ = peers.send(to, message);
   }
 
   @Override
   public void send(NodeId to, AgreementMessage message) {
-    boolean unused = peers.send(to, MessageKind.AGREEMENT, AgreementCodec.encode(message));
+    boolean _ = peers.send(to, MessageKind.AGREEMENT, AgreementCodec.encode(message));
   }
 
   @Override

@@ -96,7 +96,7 @@ final class OutgoingBundles {
     NodeId peer = peers.remove(index);
     BundleWriter writer = writers.remove(index);
     if (writer.length() > 0) {
-      boolean unused =
+      boolean _ =
           transport.send(
               peer,
               PeerKind.BUNDLE,

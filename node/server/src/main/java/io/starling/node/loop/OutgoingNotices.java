@@ -38,7 +38,7 @@ final class OutgoingNotices {
     if (bytes == 0) {
       endOfTurn.execute(this::flush);
     }
-    byPeer.computeIfAbsent(to, unused -> new ArrayList<>()).add(notice);
+    byPeer.computeIfAbsent(to, _ -> new ArrayList<>()).add(notice);
     bytes += NoticeCodec.length(notice);
     if (bytes > BATCH_BYTES) {
       flush();

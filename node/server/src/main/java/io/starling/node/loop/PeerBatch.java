@@ -82,6 +82,7 @@ final class PeerBatch implements Inbox.Input {
     runs.endAnswers();
   }
 
+  @SuppressWarnings("IfChainToSwitch") // A switch on types has no profile in the start-up cache.
   private void take(Object message, Now now) {
     if (message instanceof Append append) {
       shard.receive(from, append, now);

@@ -17,7 +17,7 @@ final class QueueDetector {
   /** Longer than the pauses of a CPU quota. Whoever had sent a request has waited this long. */
   private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
-  private LongPredicate connectionsHeld = unused -> false;
+  private LongPredicate connectionsHeld = _ -> false;
   private long transitNanos;
   private long standingNanos;
   private boolean held;

@@ -65,7 +65,7 @@ public final class StoreThread implements AutoCloseable {
 
   /** The same after a rest, in which others have their turn. */
   public void executeAfter(long restNanos, Runnable work) {
-    var unused = thread.schedule(() -> run(work), restNanos, TimeUnit.NANOSECONDS);
+    var _ = thread.schedule(() -> run(work), restNanos, TimeUnit.NANOSECONDS);
   }
 
   private void run(Runnable work) {
@@ -106,7 +106,7 @@ public final class StoreThread implements AutoCloseable {
   public void close() {
     end();
     try {
-      boolean unused = thread.awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      boolean _ = thread.awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

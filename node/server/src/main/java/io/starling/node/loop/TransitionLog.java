@@ -98,7 +98,7 @@ public final class TransitionLog {
 
   private void group(String kind, ReplicaEvent event) {
     LOG.debug("Segment {} epoch {}: {}", event.segment(), event.epoch(), kind);
-    groups.computeIfAbsent(kind, unused -> new Group()).add(event);
+    groups.computeIfAbsent(kind, _ -> new Group()).add(event);
   }
 
   /** Writes what has gathered; to be called a few times a second. */

@@ -41,7 +41,7 @@ public final class WakeUps {
     if (waiter.node().equals(self)) {
       local.accept(waiter.number());
     } else {
-      boolean unused =
+      boolean _ =
           transport.send(
               waiter.node(),
               PeerKind.WAKE_UP,

@@ -93,7 +93,7 @@ final class QuotaAffinity implements AutoCloseable {
   /** Lets the loop alone run on any allowed processor, until the next {@link #bind}. */
   void freeLoop() {
     if (boundTo != UNBOUND) {
-      int unused = libc.sched_setaffinity(loop, MASK_BYTES, allowed);
+      int _ = libc.sched_setaffinity(loop, MASK_BYTES, allowed);
     }
   }
 
@@ -110,7 +110,7 @@ final class QuotaAffinity implements AutoCloseable {
     long[] one = new long[MASK_WORDS];
     one[processor / Long.SIZE] = 1L << (processor % Long.SIZE);
     if (processor == boundTo) {
-      int unused = libc.sched_setaffinity(loop, MASK_BYTES, one);
+      int _ = libc.sched_setaffinity(loop, MASK_BYTES, one);
     } else if (setForAllThreads(one)) {
       boundTo = processor;
     }
@@ -142,7 +142,7 @@ final class QuotaAffinity implements AutoCloseable {
       return false;
     }
     for (String thread : threads) {
-      int unused = libc.sched_setaffinity(Integer.parseInt(thread), MASK_BYTES, mask);
+      int _ = libc.sched_setaffinity(Integer.parseInt(thread), MASK_BYTES, mask);
     }
     return true;
   }

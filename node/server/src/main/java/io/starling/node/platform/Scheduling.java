@@ -176,7 +176,7 @@ public final class Scheduling {
         thread -> {
           int present = libc.sched_getscheduler(thread);
           if (present == SCHED_OTHER || present == SCHED_BATCH) {
-            int unused = libc.sched_setscheduler(thread, policy, new int[1]);
+            int _ = libc.sched_setscheduler(thread, policy, new int[1]);
           }
         });
   }

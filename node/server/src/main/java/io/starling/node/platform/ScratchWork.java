@@ -34,7 +34,7 @@ public final class ScratchWork {
   /** Returns the group in which the work must run. */
   public synchronized ThreadGroup begin() {
     Phase begun = new Phase();
-    long unused = ownThreadsSinceLastCall(begun);
+    long _ = ownThreadsSinceLastCall(begun);
     begun.ownNanos = ownCpuNanos();
     phase = begun;
     System.setErr(

@@ -24,7 +24,7 @@ public final class Umask {
       LibC libc = LibraryLoader.create(LibC.class).failImmediately().load("c");
       // The mask can only be read by replacing it.
       int inherited = libc.umask(GROUP_AND_OTHERS);
-      int unused = libc.umask(inherited | OTHERS);
+      int _ = libc.umask(inherited | OTHERS);
     } catch (LinkageError e) {
       LOG.warn("Cannot load the C library to set the umask. Start the node with umask 027 or 077.");
     }

@@ -65,7 +65,7 @@ public final class FloorRecords implements WriteAheadLog {
   private void put(String name, Version version) {
     ByteBuffer record = ByteBuffer.allocate(2 * Long.BYTES);
     record.putLong(version.epoch()).putLong(version.sequence());
-    long unused = metadata.put(name, record.array());
+    long _ = metadata.put(name, record.array());
   }
 
   @Override

@@ -34,8 +34,7 @@ public final class LoadRecords {
   }
 
   private void put(String name, long journalPosition) {
-    long unused =
-        metadata.put(name, ByteBuffer.allocate(Long.BYTES).putLong(journalPosition).array());
+    long _ = metadata.put(name, ByteBuffer.allocate(Long.BYTES).putLong(journalPosition).array());
   }
 
   /** Selects the records that are not void, by the present notes. */

@@ -123,7 +123,7 @@ public final class PeerCalls {
   /** Sends the result of an action. A result over the size limit becomes an error. */
   public void respond(NodeId caller, Request request, boolean done, String text) {
     boolean fits = text.length() <= CallMessage.TEXT_LENGTH_MAX;
-    boolean unused =
+    boolean _ =
         output.send(
             caller,
             new Response(

@@ -92,7 +92,7 @@ final class Bootstrap {
     // Placement gives a segment an odd number of members.
     int copies =
         Math.min(settings.replicas(), expectedNodes % 2 == 0 ? expectedNodes - 1 : expectedNodes);
-    long unused = metadata.put(FOUNDING, facts.encodeForFounding(copies));
+    long _ = metadata.put(FOUNDING, facts.encodeForFounding(copies));
     metadata.sync();
     finish(disk, facts, copies);
     return facts;
@@ -109,7 +109,7 @@ final class Bootstrap {
     }
     metadata.sync();
     remember(facts);
-    long unused = metadata.put(FOUNDING, new byte[0]);
+    long _ = metadata.put(FOUNDING, new byte[0]);
     metadata.sync();
     LOG.info(
         "Created cluster {} with {} segments; other nodes can join with --seed",
@@ -165,7 +165,7 @@ final class Bootstrap {
               .connect(seed)
               .toCompletableFuture()
               .get(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
-      boolean unused = transport.send(there, PeerKind.CLUSTER_METADATA, Unpooled.EMPTY_BUFFER);
+      boolean _ = transport.send(there, PeerKind.CLUSTER_METADATA, Unpooled.EMPTY_BUFFER);
       if (receivedWithin(RETRY_MILLIS)) {
         return true;
       }
@@ -247,7 +247,7 @@ final class Bootstrap {
   }
 
   private void remember(ClusterMetadata facts) {
-    long unused = metadata.put(FACTS, facts.encode());
+    long _ = metadata.put(FACTS, facts.encode());
     metadata.sync();
   }
 
@@ -270,8 +270,7 @@ final class Bootstrap {
       byte[] known = metadata.get(FACTS);
       if (known != null && welcoming) {
         byte[] answer = ClusterMetadata.decode(ByteBuffer.wrap(known)).encode(level.current());
-        boolean unused =
-            transport.send(from, PeerKind.CLUSTER_METADATA, Unpooled.wrappedBuffer(answer));
+        boolean _ = transport.send(from, PeerKind.CLUSTER_METADATA, Unpooled.wrappedBuffer(answer));
       }
     }
   }

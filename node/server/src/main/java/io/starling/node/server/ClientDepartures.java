@@ -87,7 +87,7 @@ final class ClientDepartures {
       if (!orders.isEmpty()) {
         LOG.info("Sending {} client(s) to other nodes before this one leaves", orders.size());
       }
-      var unused = mover.send(orders, GOSSIP, parts.settings().balance().evacuation());
+      var _ = mover.send(orders, GOSSIP, parts.settings().balance().evacuation());
     }
   }
 
@@ -160,7 +160,7 @@ final class ClientDepartures {
       }
       warned = true;
       sweepAtNanos = nowNanos + WAITERS_AGAIN.toNanos();
-      var unused = mover.send(waiters(), Duration.ZERO, Duration.ofSeconds(1));
+      var _ = mover.send(waiters(), Duration.ZERO, Duration.ofSeconds(1));
     }
   }
 

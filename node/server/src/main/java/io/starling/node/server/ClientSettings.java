@@ -99,7 +99,7 @@ final class ClientSettings {
   private void bind(ClientPorts ports, PortMode mode, int port, @Nullable SslContext tls)
       throws IOException {
     if (port != 0) {
-      int unused = ports.bind(new ClientListener(mode, settings.network().bind(), port, tls));
+      int _ = ports.bind(new ClientListener(mode, settings.network().bind(), port, tls));
     }
   }
 }

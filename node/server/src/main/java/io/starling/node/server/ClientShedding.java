@@ -127,7 +127,7 @@ final class ClientShedding {
           "This node's clients overload it; moving {} client(s) and the Sentinel names {}",
           orders.size(),
           pins.stream().map(NamePins.Pin::name).toList());
-      var unused = mover.send(orders, Duration.ZERO, SPREAD);
+      var _ = mover.send(orders, Duration.ZERO, SPREAD);
       pin(pins, groups.stream().filter(follows.negate()).toList());
     }
   }
@@ -142,7 +142,7 @@ final class ClientShedding {
             .filter(group -> closes())
             .map(group -> new ClientMover.Order(group, null, Closing.WHEN_SAFE))
             .toList();
-    var unused =
+    var _ =
         catalog
             .update(current -> List.of(NamePins.in(current).with(pins).toChange()))
             .thenAccept(outcome -> {

@@ -192,7 +192,7 @@ final class ClusterBootstrap implements ProbeHandler {
     Optional<PollReply> reply = election.answer(from, claim);
     List<Candidate> claimants = election.claimants();
     if (reply.isPresent() && !claimants.equals(stored)) {
-      long unused = metadata.put(CLAIMANTS, BootstrapCodec.encodeClaimants(claimants));
+      long _ = metadata.put(CLAIMANTS, BootstrapCodec.encodeClaimants(claimants));
       metadata.sync();
       stored = claimants;
     }

@@ -223,7 +223,7 @@ final class ControlPlane {
   void stop() {
     weight.close();
     clusterApi.stop();
-    var unused = loop.thread().shutdownNow();
+    var _ = loop.thread().shutdownNow();
     scaleAdvice.stop();
   }
 

@@ -69,7 +69,7 @@ final class DistrustWriter {
     update();
     thread.shutdown();
     try {
-      boolean unused = thread.awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      boolean _ = thread.awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }

@@ -72,7 +72,7 @@ final class ImportHold implements ConnectionExtension {
   void start(ScheduledExecutorService timer, Runnable onBegin) {
     this.onBegin = onBegin;
     catalog.watch(this::changed);
-    Future<?> unused = timer.scheduleWithFixedDelay(this::enforce, 1, 1, TimeUnit.SECONDS);
+    Future<?> _ = timer.scheduleWithFixedDelay(this::enforce, 1, 1, TimeUnit.SECONDS);
   }
 
   synchronized void changed(CatalogSnapshot snapshot) {

@@ -49,7 +49,7 @@ final class InitialReplication implements Readiness {
 
   /** Call this before the node stores that it belongs to a cluster. */
   static void markJoined(MetadataStore metadata) {
-    long unused = metadata.put(JOINED_EMPTY, new byte[] {1});
+    long _ = metadata.put(JOINED_EMPTY, new byte[] {1});
     metadata.sync();
   }
 
@@ -125,7 +125,7 @@ final class InitialReplication implements Readiness {
         .whenMetadataSynced(
             parts.eventLoops().next(),
             () -> {
-              long unused = disk.metadata().put(JOINED_EMPTY, new byte[0]);
+              long _ = disk.metadata().put(JOINED_EMPTY, new byte[0]);
             },
             () -> LOG.info("No under-replicated segment waits for a copy on this node"));
   }

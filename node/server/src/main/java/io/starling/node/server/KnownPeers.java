@@ -46,7 +46,7 @@ final class KnownPeers {
             .limit(REMEMBERED_MAX)
             .map(PeerAddress::toString)
             .collect(Collectors.joining(","));
-    long unused = metadata.put(RECORD, noted.getBytes(StandardCharsets.UTF_8));
+    long _ = metadata.put(RECORD, noted.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Whether no other node was ever seen. */
@@ -67,7 +67,7 @@ final class KnownPeers {
     String now = addresses.stream().limit(REMEMBERED_MAX).collect(Collectors.joining(","));
     if (!alone && !now.equals(noted)) {
       noted = now;
-      long unused = metadata.put(RECORD, now.getBytes(StandardCharsets.UTF_8));
+      long _ = metadata.put(RECORD, now.getBytes(StandardCharsets.UTF_8));
     }
   }
 }

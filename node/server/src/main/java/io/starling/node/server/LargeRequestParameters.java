@@ -30,7 +30,7 @@ final class LargeRequestParameters {
         () -> LargeRequestSettings.text(limits.get(), setting),
         text -> {
           try {
-            LargeLimits unused = LargeRequestSettings.with(limits.get(), setting, text);
+            LargeLimits _ = LargeRequestSettings.with(limits.get(), setting, text);
             return new Parameter.Plan.Accepted(() -> {
               limits.updateAndGet(now -> LargeRequestSettings.with(now, setting, text));
               onChange.run();

@@ -108,7 +108,7 @@ final class LineageService implements Lineages.Output {
         });
     // A new node is connected to its seed already.
     for (NodeId seed : transport.connectedPeers()) {
-      boolean unused = lineages.admit(seed, Lineage.NONE);
+      boolean _ = lineages.admit(seed, Lineage.NONE);
     }
   }
 
@@ -128,7 +128,7 @@ final class LineageService implements Lineages.Output {
     CountDownLatch answers = new CountDownLatch(addresses.size());
     addresses.forEach(address ->
         parts.transport().connect(address).whenComplete((node, end) -> answers.countDown()));
-    boolean unused = answers.await(ANSWER_TIME.toNanos(), TimeUnit.NANOSECONDS);
+    boolean _ = answers.await(ANSWER_TIME.toNanos(), TimeUnit.NANOSECONDS);
     if (lineages.takeTwinSuspicion()) {
       return false;
     }
@@ -155,7 +155,7 @@ final class LineageService implements Lineages.Output {
       return;
     }
     try {
-      boolean unused = inquireOnce();
+      boolean _ = inquireOnce();
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }
@@ -187,7 +187,7 @@ final class LineageService implements Lineages.Output {
           .disk()
           .thread()
           .whenMetadataSynced(firstLoop(), () -> {}, () -> synced.trySuccess(null));
-      boolean unused = synced.awaitUninterruptibly(PUBLISH_MILLIS_MAX);
+      boolean _ = synced.awaitUninterruptibly(PUBLISH_MILLIS_MAX);
     }
   }
 

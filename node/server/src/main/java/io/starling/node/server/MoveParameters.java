@@ -47,7 +47,7 @@ final class MoveParameters {
         () -> value.apply(throttle.settings()).toString(),
         text -> {
           try {
-            var unused = with.apply(throttle.settings(), text);
+            var _ = with.apply(throttle.settings(), text);
             return new Plan.Accepted(() -> throttle.change(moves -> with.apply(moves, text)));
           } catch (IllegalArgumentException | InvalidSettingException invalid) {
             return new Plan.Rejected(expected);

@@ -211,8 +211,7 @@ public final class Node implements RunningNode {
   void warnOfPause() {
     for (NodeId peer : parts.liveNodes()) {
       if (!peer.equals(parts.disk().nodeId())) {
-        boolean unused =
-            parts.transport().send(peer, MessageKind.PAUSE_WARNING, (ByteBuf out) -> {});
+        boolean _ = parts.transport().send(peer, MessageKind.PAUSE_WARNING, (ByteBuf out) -> {});
       }
     }
   }

@@ -48,7 +48,7 @@ final class NodeSecrets implements AutoCloseable {
   /** Begins before the node joins, so that one with an outdated secret gets the new one. */
   void watch() {
     if (secret.followsFile() || password.followsFile()) {
-      var unused =
+      var _ =
           watcher.scheduleWithFixedDelay(() -> reload(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
     }
   }

@@ -138,7 +138,7 @@ final class Rehearsal {
       player.start();
       reason = watch(start + LENGTH.toNanos());
       over = true;
-      boolean unused = player.join(CLEAN_UP_MAX);
+      boolean _ = player.join(CLEAN_UP_MAX);
     } finally {
       over = true;
       work.end();

@@ -93,7 +93,7 @@ final class RemovalRegistry {
 
   void sendTo(NodeId peer) {
     if (!refused.isEmpty()) {
-      boolean unused =
+      boolean _ =
           transport.send(
               peer,
               PeerKind.REMOVED_NODES,

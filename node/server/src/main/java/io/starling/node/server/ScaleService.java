@@ -207,7 +207,7 @@ final class ScaleService implements AdminAction {
     from.next(peers, nowNanos)
         .ifPresent(peer -> {
           asking = true;
-          var unused =
+          var _ =
               cluster
                   .call(
                       peer,

@@ -199,7 +199,7 @@ public final class ScratchCluster implements AutoCloseable {
 
   /** A refusal does no harm. */
   private static void ask(Node node, String action, Map<String, String> parameters) {
-    Outcome unused = Objects.requireNonNull(node.actions().get(action)).perform(parameters);
+    Outcome _ = Objects.requireNonNull(node.actions().get(action)).perform(parameters);
   }
 
   /** The nodes that have started. */

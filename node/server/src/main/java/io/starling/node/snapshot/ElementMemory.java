@@ -46,7 +46,7 @@ final class ElementMemory implements AutoCloseable {
   /** Gives the share back, also if it is granted only later. */
   @Override
   public void close() {
-    var unused = share.thenAccept(memory::release);
+    var _ = share.thenAccept(memory::release);
     share = CompletableFuture.completedFuture(0L);
     shareBytes = 0;
   }

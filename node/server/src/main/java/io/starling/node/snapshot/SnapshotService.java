@@ -76,7 +76,7 @@ public final class SnapshotService {
             LOG.warn("Dropped a malformed message from {}: {}", from, malformed.getMessage());
           }
         });
-    var unused =
+    var _ =
         timer.scheduleWithFixedDelay(
             snapshots::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     metrics.gauge(
@@ -104,7 +104,7 @@ public final class SnapshotService {
       if (to.equals(self)) {
         snapshots.receive(self, message);
       } else {
-        boolean unused =
+        boolean _ =
             transport.send(to, PeerKind.SNAPSHOT, Unpooled.wrappedBuffer(message.toByteArray()));
       }
     }

@@ -139,7 +139,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
     if (segmentObstacles.hasBeenReady()) {
       segmentObstacles.observe(segments());
     } else {
-      List<String> unused = obstacles();
+      List<String> _ = obstacles();
     }
   }
 

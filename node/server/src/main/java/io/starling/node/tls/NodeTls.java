@@ -137,7 +137,7 @@ public final class NodeTls implements AutoCloseable {
   /** Reloads periodically until closed. */
   public void watch() {
     if (!byPort.isEmpty()) {
-      var unused =
+      var _ =
           watcher.scheduleWithFixedDelay(
               () -> reload(Instant.now()), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
     }

@@ -18,7 +18,7 @@ final class Pkcs8 {
   /** The algorithm identifier, which includes the curve, is the first field of the public key. */
   static byte[] wrap(byte[] privateKey, PublicKey publicKey) {
     ByteBuffer info = ByteBuffer.wrap(publicKey.getEncoded());
-    int unused = readHeader(info);
+    int _ = readHeader(info);
     int start = info.position();
     int length = readHeader(info);
     ByteArrayOutputStream fields = new ByteArrayOutputStream();

@@ -198,7 +198,7 @@ class MovingTest {
     try (RawClient client = connect("Lettuce")) {
       block(client, 0);
       moveAll(Closing.NEVER);
-      var unused = port.ports.drain();
+      var _ = port.ports.drain();
       client.expect(NIL + MOVING);
     }
   }
@@ -208,7 +208,7 @@ class MovingTest {
     try (RawClient client = connect("go-redis")) {
       block(client, 0);
       moveAll(Closing.NEVER);
-      var unused = port.ports.drain();
+      var _ = port.ports.drain();
       assertEquals(NIL, client.readToEnd());
     }
   }

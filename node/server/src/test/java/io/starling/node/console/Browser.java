@@ -122,7 +122,7 @@ final class Browser implements AutoCloseable {
         .ignoring(StaleElementReferenceException.class, ElementNotInteractableException.class)
         .withMessage(
             () -> what + "; errors: " + errors() + "; page: " + text("body").replace('\n', '|'))
-        .until(unused -> condition.getAsBoolean());
+        .until(_ -> condition.getAsBoolean());
   }
 
   /** How many requests since {@link #open} went to paths with this prefix. */

@@ -204,7 +204,7 @@ final class CheckpointsTest {
       stores =
           StoreCatalogue.open(
               own.resolve("segments"), PreviousStop.CLEAN, bytes -> true, (segment, key) -> {});
-      var unused = journal.replay((position, record) -> {});
+      var _ = journal.replay((position, record) -> {});
       for (int segment = 0; segment < segments; segment++) {
         stores.create(segment).sync();
       }
@@ -231,7 +231,7 @@ final class CheckpointsTest {
 
     void fillAFile() {
       while (!journal.hasFileBefore(Long.MAX_VALUE)) {
-        long unused = journal.appendReset(0);
+        long _ = journal.appendReset(0);
       }
     }
 

@@ -125,8 +125,7 @@ final class FileLossesTest {
     SegmentCopy copy = disk.openCopy(0, Version.ZERO);
     Version version = new Version(1, 1);
     Entry entry = Entry.of(version, EntryHeader.NEVER, 0, new byte[50_000]);
-    long unused =
-        copy.apply(new Write.Put(version, List.of(new KeyedEntry(Key.of("large"), entry))));
+    long _ = copy.apply(new Write.Put(version, List.of(new KeyedEntry(Key.of("large"), entry))));
     return copy.root();
   }
 

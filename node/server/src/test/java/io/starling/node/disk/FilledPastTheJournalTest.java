@@ -144,7 +144,7 @@ final class FilledPastTheJournalTest {
   void aDetachedCopyLeavesNothingAfterAKillHoweverItHasGrown() throws IOException {
     DataDisk disk = open("live");
     PreparedLoad load = disk.prepareLoad(SEGMENT, StoreExtent.UNKNOWN);
-    DetachedCopy unused = fillElsewhere(load, original(disk));
+    DetachedCopy _ = fillElsewhere(load, original(disk));
     DataDisk killed = killed(disk, load);
     assertFalse(killed.hasStore(SEGMENT));
     killed.close();
@@ -154,7 +154,7 @@ final class FilledPastTheJournalTest {
   void aDiscardedCopyLeavesNoFile() throws IOException {
     DataDisk disk = open("live");
     PreparedLoad load = disk.prepareLoad(SEGMENT, StoreExtent.UNKNOWN);
-    DetachedCopy unused = fillElsewhere(load, original(disk));
+    DetachedCopy _ = fillElsewhere(load, original(disk));
     load.discard();
     TestDisk.awaitFileOperations(disk);
     assertEquals(List.of(), filesOfTheSegment());
@@ -166,7 +166,7 @@ final class FilledPastTheJournalTest {
     DataDisk disk = open("live");
     PreparedLoad load = disk.prepareLoad(SEGMENT, StoreExtent.UNKNOWN);
     disk.fileThread().close();
-    DetachedCopy unused = fillElsewhere(load, original(disk));
+    DetachedCopy _ = fillElsewhere(load, original(disk));
     load.discard();
     fill(disk.openCopy(SEGMENT, Version.ZERO));
     disk.dropCopy(SEGMENT);

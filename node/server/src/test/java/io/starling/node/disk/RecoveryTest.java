@@ -177,8 +177,7 @@ final class RecoveryTest {
     for (int i = 0; i < 4; i++) {
       Version version = new Version(1, sequence + i);
       Entry entry = Entry.of(version, EntryHeader.NEVER, 0, new byte[VALUE_LENGTH]);
-      long unused =
-          copy.apply(new Write.Put(version, List.of(new KeyedEntry(Key.of(stem + i), entry))));
+      long _ = copy.apply(new Write.Put(version, List.of(new KeyedEntry(Key.of(stem + i), entry))));
     }
   }
 

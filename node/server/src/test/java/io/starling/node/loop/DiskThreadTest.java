@@ -82,7 +82,7 @@ class DiskThreadTest {
   void end() {
     disk.runFreely();
     thread.close();
-    var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
   }
 
   @Test

@@ -56,7 +56,7 @@ class PeerSenderTest {
       for (long id = 0; id < 200; id++) {
         NodeId to = new NodeId(0, random.nextInt(peers));
         if (send(to, id, random)) {
-          accepted.computeIfAbsent(to, unused -> new ArrayList<>()).add(id);
+          accepted.computeIfAbsent(to, _ -> new ArrayList<>()).add(id);
         }
       }
       endTurn();
@@ -126,7 +126,7 @@ class PeerSenderTest {
       }
       kinds.add(kind);
       firstBytes.add(bytes[0]);
-      List<Long> ids = arrived.computeIfAbsent(to, unused -> new ArrayList<>());
+      List<Long> ids = arrived.computeIfAbsent(to, _ -> new ArrayList<>());
       BundleReader.Receiver receiver =
           new BundleReader.Receiver() {
             @Override

@@ -42,7 +42,7 @@ class ScratchWorkTest {
       Runnable measured =
           () -> {
             spin(600 * MILLI);
-            long unused = work.ownCpuNanos();
+            long _ = work.ownCpuNanos();
           };
       Thread.ofPlatform().group(group).start(() -> inChild(measured)).join();
       spin(100 * MILLI);

@@ -58,7 +58,7 @@ final class BootstrapTest {
   @CsvSource({"1,3,0", "2,3,0", "3,1,0", "3,3,3", "9,3,3", "4,5,3", "5,5,5"})
   void segmentsWaitForTheCopiesThatTheExpectedNodesAllow(int nodes, int replicas, int awaited)
       throws IOException {
-    byte[] unused = metadataOfAFounding(nodes, replicas);
+    byte[] _ = metadataOfAFounding(nodes, replicas);
     try (DataDisk disk = open(directory.resolve("founded"))) {
       assertEquals(SEGMENTS, disk.segmentRecords().size());
       assertFoundingCopies(awaited, disk);

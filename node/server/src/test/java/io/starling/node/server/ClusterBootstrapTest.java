@@ -40,7 +40,7 @@ class ClusterBootstrapTest {
 
   @AfterEach
   void stop() {
-    var unused = starters.shutdownNow();
+    var _ = starters.shutdownNow();
     starters.close();
     started.parallelStream().forEach(RealNode::close);
   }

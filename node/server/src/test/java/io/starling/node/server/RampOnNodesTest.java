@@ -55,7 +55,7 @@ class RampOnNodesTest {
 
   private static void act(RealNode node, String action, Map<String, String> parameters)
       throws IOException {
-    String unused = new AdminClient(node.admin()).act(action, parameters, null);
+    String _ = new AdminClient(node.admin()).act(action, parameters, null);
   }
 
   private static String idOf(RealNode node, StatusReport status) {
@@ -102,7 +102,7 @@ class RampOnNodesTest {
   private Jedis clusterClient(HostAndPort address) {
     return byAddress.computeIfAbsent(
         address.toString(),
-        unused ->
+        _ ->
             new Jedis(
                 address,
                 DefaultJedisClientConfig.builder()
@@ -136,7 +136,7 @@ class RampOnNodesTest {
     try (RealNode first = RealNode.found(data.resolve("1"), SLOWLY);
         RealNode second = first.join(data.resolve("2"), SLOWLY);
         RealNode third = first.join(data.resolve("3"), SLOWLY)) {
-      StatusReport unused = third.awaitReady(3);
+      StatusReport _ = third.awaitReady(3);
       List<RealNode> members = List.of(first, second, third);
       for (RealNode node : members) {
         act(node, "pause-moves", Map.of());

@@ -77,7 +77,7 @@ public final class RealNode implements AutoCloseable {
     flags.put(Setting.DATA, data.toString());
     for (Setting port :
         new Setting[] {Setting.PORT, Setting.CLUSTER_PORT, Setting.PEER_PORT, Setting.ADMIN_PORT}) {
-      flags.computeIfAbsent(port, unused -> Integer.toString(freePort()));
+      flags.computeIfAbsent(port, _ -> Integer.toString(freePort()));
     }
     NodeSettings settings =
         NodeSettings.from(SettingSources.of(flags, Map.of(), SettingsFile.empty()));

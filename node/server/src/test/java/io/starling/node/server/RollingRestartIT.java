@@ -77,7 +77,7 @@ class RollingRestartIT {
     }
     first.awaitReady(NODES);
     // Stops balancing, but not the replacement of a missing member.
-    String unused = new AdminClient(first.admin()).act("cluster/pause-moves", Map.of(), null);
+    String _ = new AdminClient(first.admin()).act("cluster/pause-moves", Map.of(), null);
     // Random, since values are compressed.
     byte[] value = new byte[VALUE_BYTES];
     new SplittableRandom(1).nextBytes(value);

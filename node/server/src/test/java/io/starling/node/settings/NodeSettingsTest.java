@@ -90,6 +90,7 @@ class NodeSettingsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         "PORT | 0 | 0 is out of range: give 1 to 65535",
         "PORT | many | 'many' is not a number: write digits only, such as 3",

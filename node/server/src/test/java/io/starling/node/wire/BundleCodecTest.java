@@ -37,7 +37,7 @@ class BundleCodecTest {
   void refusesDamageInOneWayOnly(@ForAll("messages") List<Object> messages, @ForAll long seed) {
     BundleWriter writer = new BundleWriter(() -> FeatureLevel.LATEST);
     assertTrue(writer.add(forward(ClientContext.DEFAULT, 3)));
-    List<Object> unused = fill(writer, messages);
+    List<Object> _ = fill(writer, messages);
     byte[] damaged = Hostile.damaged(Arrays.copyOf(writer.bytes(), writer.length()), seed);
     Hostile.decodeOrRefuse(damaged, same -> read(damaged));
   }

@@ -14,7 +14,7 @@ final class Hostile {
   /** Throws whatever a decoder throws that is not a refusal. */
   static <T> void decodeOrRefuse(byte[] bytes, Function<ByteBuffer, T> decoder) {
     try {
-      T unused = decoder.apply(ByteBuffer.wrap(bytes));
+      T _ = decoder.apply(ByteBuffer.wrap(bytes));
     } catch (IllegalArgumentException refused) {
       // As it should be.
     }

@@ -55,7 +55,7 @@ class ReplicaCodecTest {
   void refusesADamagedRecordInOneWayOnly(
       @ForAll("records") SegmentRecord written, @ForAll long seed) {
     byte[] damaged = Hostile.damaged(ReplicaCodec.encode(written), seed);
-    Hostile.decodeOrRefuse(damaged, unused -> ReplicaCodec.decodeRecord(damaged));
+    Hostile.decodeOrRefuse(damaged, _ -> ReplicaCodec.decodeRecord(damaged));
   }
 
   @Example

@@ -54,7 +54,7 @@ public final class CopyBench {
   private boolean fill(Side source, int from, int end) {
     for (int i = from; i < end; i++) {
       Write write = load.write(i);
-      long unused = source.copy(load.segmentOf(i)).apply(write);
+      long _ = source.copy(load.segmentOf(i)).apply(write);
     }
     return true;
   }

@@ -124,7 +124,7 @@ final class ClusterClient {
   /** Also reveals a wrong secret, long before a drain needs it. */
   void releaseLease(Observation cluster, String holder)
       throws InterruptedException, CommandFailedException {
-    var unused = requestLease(cluster, holder, Duration.ZERO);
+    var _ = requestLease(cluster, holder, Duration.ZERO);
   }
 
   private Replies<String> requestLease(Observation cluster, String holder, Duration time)

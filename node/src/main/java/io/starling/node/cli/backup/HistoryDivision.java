@@ -65,7 +65,7 @@ final class HistoryDivision {
   }
 
   private void addTo(int target, Part part) {
-    List<Part> parts = unfinished.computeIfAbsent(target, unused -> new ArrayList<>());
+    List<Part> parts = unfinished.computeIfAbsent(target, _ -> new ArrayList<>());
     parts.add(part);
     if (parts.size() > PARTS_MAX) {
       Part all = new Part(ByteString.copyFrom(sum(parts)), 1);

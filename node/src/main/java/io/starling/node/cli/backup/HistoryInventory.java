@@ -52,7 +52,7 @@ final class HistoryInventory {
     if (segment >= 0) {
       RdbException.require(
           segment < SegmentLayout.capacityFor(segmentCount), "a load history has no segment");
-      long unused = HistoryCodec.merge(LoadHistory.ofSegment(), item, System.currentTimeMillis());
+      long _ = HistoryCodec.merge(LoadHistory.ofSegment(), item, System.currentTimeMillis());
       segments++;
     } else if (subject.equals(SavedHistory.EVENTS)
         && EventCodec.decode(item) instanceof EventMessage.EventsReply saved) {

@@ -145,7 +145,7 @@ public final class Demo implements AutoCloseable {
             name(node) + " to import history",
             TIMEOUT,
             () -> {
-              String unused = node.admin().act("history-import", request, null);
+              String _ = node.admin().act("history-import", request, null);
               return true;
             });
       }

@@ -27,7 +27,7 @@ final class HotSpotStep {
         "the cluster's status",
         LENGTH.multipliedBy(3),
         () -> {
-          int unused = moves.report();
+          int _ = moves.report();
           return System.nanoTime() - endNanos >= 0;
         });
     Utilisation peak = cluster.measured();

@@ -43,7 +43,7 @@ final class PeakStep {
         "the cluster's status",
         NOTICE.multipliedBy(2),
         () -> {
-          int unused = moves.report();
+          int _ = moves.report();
           return System.nanoTime() - saleNanos >= 0;
         });
     Utilisation normal = cluster.measured();
@@ -67,7 +67,7 @@ final class PeakStep {
       throws IOException {
     SegmentLayout layout = new SegmentLayout(Demo.SEGMENTS);
     for (Marketplace.Shop shop : shops) {
-      String unused =
+      String _ =
           admin.act(
               "event-add",
               Map.of(

@@ -207,7 +207,7 @@ final class HistoryImportCommand implements Callable<Integer> {
             "segment", Integer.toString(segment.segment()),
             "history", Base64.getEncoder().encodeToString(history));
     try {
-      String unused = admin.client().at(address).act("history-import", parameters, secret.text());
+      String _ = admin.client().at(address).act("history-import", parameters, secret.text());
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(address + ": " + e.getMessage());
@@ -225,7 +225,7 @@ final class HistoryImportCommand implements Callable<Integer> {
       HostAndPort address = OneCluster.adminOf(node);
       try {
         for (RequestRates part : totals) {
-          String unused =
+          String _ =
               admin.client().at(address).act("demand-import", part.toParameters(), secret.text());
         }
         reached++;

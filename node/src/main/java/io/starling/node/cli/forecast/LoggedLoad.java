@@ -56,7 +56,7 @@ public final class LoggedLoad {
     if (atMillis > endMillis || hoursAgo >= Resolution.HOUR.cells()) {
       return false;
     }
-    Counts counts = segments.computeIfAbsent(segment, unused -> new Counts());
+    Counts counts = segments.computeIfAbsent(segment, _ -> new Counts());
     counts.ofHours[hoursAgo] += count;
     int minutesAgo = ago(Resolution.MINUTE, atMillis);
     if (minutesAgo < Resolution.MINUTE.cells()) {

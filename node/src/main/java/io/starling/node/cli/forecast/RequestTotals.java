@@ -63,7 +63,7 @@ final class RequestTotals {
       int to = Math.min(rates.size(), from + RequestRates.STEPS_MAX);
       parts.add(new RequestRates(grid, startOf(steps[1] + from), rates.subList(from, to)));
     }
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   private long startOf(int step) {

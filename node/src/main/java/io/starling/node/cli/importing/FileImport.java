@@ -64,7 +64,7 @@ final class FileImport {
     warn(ScanCopy.CAVEAT);
     try {
       if (target != null) {
-        SegmentLayout unused = TargetCluster.layout(target);
+        SegmentLayout _ = TargetCluster.layout(target);
       }
       Path copy = temporaryFile();
       try {
@@ -93,7 +93,7 @@ final class FileImport {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       ScanCopy copy = new ScanCopy(out, this::warn);
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(
               () -> say("Scanning: " + copy.keys() + " keys"), 1, 1, TimeUnit.SECONDS);
       copy.run(source.discover());
@@ -104,7 +104,7 @@ final class FileImport {
   boolean run(Path path, @Nullable Endpoint target) {
     try (FileSource file = FileSource.open(path, this::warn);
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
-      var unused = timer.scheduleWithFixedDelay(() -> say(progress.get()), 1, 1, TimeUnit.SECONDS);
+      var _ = timer.scheduleWithFixedDelay(() -> say(progress.get()), 1, 1, TimeUnit.SECONDS);
       if (target == null) {
         check(file, TargetLimits.LATEST);
       } else {

@@ -48,7 +48,7 @@ final class DevCluster {
     }
     Process process = starter.start(node);
     running.put(node, process);
-    CompletableFuture<Void> unused = process.onExit().thenRun(() -> noteDeath(node, process));
+    CompletableFuture<Void> _ = process.onExit().thenRun(() -> noteDeath(node, process));
   }
 
   private synchronized void noteDeath(DevNode node, Process process) {

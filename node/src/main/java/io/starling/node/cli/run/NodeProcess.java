@@ -38,7 +38,7 @@ final class NodeProcess {
           ProcessHandle.of(companion.getAsLong())
               .map(ProcessHandle::onExit)
               .orElse(CompletableFuture.completedFuture(null));
-      CompletableFuture<Void> unused = end.thenRun(() -> node.stop(stopTimeout));
+      CompletableFuture<Void> _ = end.thenRun(() -> node.stop(stopTimeout));
     }
   }
 

@@ -95,7 +95,7 @@ final class RehearseCommand implements Callable<Integer> {
   private static void readConsole(Stage stage) {
     for (String report : List.of("overview", "segments", "decisions", "history?step=second")) {
       try {
-        String unused = new AdminClient(stage.admin()).get("/api/cluster/" + report);
+        String _ = new AdminClient(stage.admin()).get("/api/cluster/" + report);
       } catch (IOException slow) {
         // A report that is not ready in time still loads its classes.
       }
@@ -119,7 +119,7 @@ final class RehearseCommand implements Callable<Integer> {
   private static void bench(String... options) {
     List<String> arguments = new ArrayList<>(List.of("--duration=1", "--read-ratio=0.5"));
     arguments.addAll(List.of(options));
-    int unused = new CommandLine(new BenchCommand()).execute(arguments.toArray(String[]::new));
+    int _ = new CommandLine(new BenchCommand()).execute(arguments.toArray(String[]::new));
   }
 
   /** One node, which can start again. */

@@ -121,7 +121,7 @@ final class ScratchKeyspace implements AutoCloseable {
       return;
     }
     Write write = view.toWrite(new Version(1, ++writes));
-    long unused = copy.apply(write);
+    long _ = copy.apply(write);
     if (write instanceof Write.Put put) {
       // No other copy needs to learn of a removal.
       put.entries().stream()
@@ -171,9 +171,9 @@ final class ScratchKeyspace implements AutoCloseable {
   private void deleteFiles() {
     File[] files = directory.toFile().listFiles();
     for (File file : files == null ? new File[0] : files) {
-      boolean unused = file.delete();
+      boolean _ = file.delete();
     }
-    boolean unused = directory.toFile().delete();
+    boolean _ = directory.toFile().delete();
   }
 
   private static final class NoJournal implements WriteAheadLog {

@@ -63,7 +63,7 @@ public final class CommandReader {
         length -= kept;
       }
       if (length > 0) {
-        long unused = in.skip(length); // Skips less only at the end, which the next byte shows.
+        long _ = in.skip(length); // Skips less only at the end, which the next byte shows.
       }
       require(next() == '\r' && next() == '\n');
     }

@@ -174,7 +174,7 @@ public final class LiveImport implements AutoCloseable {
   }
 
   private void requireUsableTarget() throws IOException {
-    SegmentLayout unused = TargetCluster.layout(target.endpoint());
+    SegmentLayout _ = TargetCluster.layout(target.endpoint());
     List<Integer> all = IntStream.range(0, CommandStream.DATABASES).boxed().toList();
     boolean empty =
         TargetCluster.occupiedDatabases(target.endpoint(), all).isEmpty()
@@ -204,7 +204,7 @@ public final class LiveImport implements AutoCloseable {
 
   private void takeTarget(long snapshotMillis) throws IOException {
     // Fails early if no cut-over could ever be requested.
-    Optional<Duration> unused = cutover.afterIdle();
+    Optional<Duration> _ = cutover.afterIdle();
     hold.begin(snapshotMillis, shards.stream().map(ShardFeed::offsetKey).toList());
     if (settings.flushTarget()) {
       targetChanged = true;
@@ -375,7 +375,7 @@ public final class LiveImport implements AutoCloseable {
   }
 
   private void every(int seconds, Runnable task) {
-    Future<?> unused = timers.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
+    Future<?> _ = timers.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
   }
 
   /** Releases the target. Any thread; an import that still runs then fails. */

@@ -80,7 +80,7 @@ record Source(Topology topology, int shard) {
       throw new ImportStoppedException(
           "the source refuses replicas (" + refusal.line().strip() + ")" + USE_A_FILE);
     }
-    Reply unused = client.read();
+    Reply _ = client.read();
     client.send("PSYNC", history, Long.toString(offset));
     client.flush();
     String answer = SnapshotTransfer.nextLine(client.input());

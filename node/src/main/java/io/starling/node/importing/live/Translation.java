@@ -9,6 +9,7 @@ import io.starling.node.command.table.CommandTable;
 import io.starling.node.rdb.RdbVisitor;
 import io.starling.node.remote.RespClient;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -154,7 +155,7 @@ public final class Translation {
       set.addAll(command.subList(options, command.size()));
       sets.add(unconditional(set));
     }
-    return sets;
+    return Collections.unmodifiableList(sets);
   }
 
   /**

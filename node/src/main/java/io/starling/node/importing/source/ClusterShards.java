@@ -95,7 +95,7 @@ record ClusterShards(List<Endpoint> nodes, List<BitSet> slots) implements Topolo
                 node.at(
                     new HostAndPort(
                         host.isEmpty() ? node.address().host() : host, number(primary.get(1)))),
-                unused -> new BitSet())
+                _ -> new BitSet())
             .set(
                 number(range.get(0)), Objects.checkIndex(number(range.get(1)), HashSlot.COUNT) + 1);
       }

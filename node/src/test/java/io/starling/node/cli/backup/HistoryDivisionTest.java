@@ -54,7 +54,7 @@ class HistoryDivisionTest {
 
   private long readsPerSecond(byte[] encoded) {
     LoadHistory<SegmentQuantity> history = LoadHistory.ofSegment();
-    long unused = HistoryCodec.merge(history, encoded, System.currentTimeMillis());
+    long _ = HistoryCodec.merge(history, encoded, System.currentTimeMillis());
     return Math.round(
         history.perSecond(
             Resolution.HOUR, SegmentQuantity.READS, Resolution.HOUR.cellAt(hourAgo) - 2));

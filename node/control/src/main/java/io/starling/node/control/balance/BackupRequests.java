@@ -9,6 +9,7 @@ import io.starling.node.control.migration.MigrationMessage.ShedWanted;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -63,7 +64,7 @@ final class BackupRequests {
             nowMillis);
       }
     }
-    return ignored;
+    return Collections.unmodifiableList(ignored);
   }
 
   private void send(PendingDecision decision) {

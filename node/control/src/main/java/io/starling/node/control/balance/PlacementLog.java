@@ -87,7 +87,7 @@ public final class PlacementLog {
       if (cause != null) {
         moving.put(segment, cause);
         if (!cause.equals(logged.get(segment))) {
-          started.computeIfAbsent(cause, unused -> new ArrayList<>()).add(segment);
+          started.computeIfAbsent(cause, _ -> new ArrayList<>()).add(segment);
         }
       }
     }

@@ -26,7 +26,7 @@ final class RoundTrips {
     for (Peer peer : peers) {
       Long nanos = measuredNanos.get(peer.id());
       if (nanos != null) {
-        byZone.computeIfAbsent(peer.zone(), unused -> new ArrayList<>()).add(nanos);
+        byZone.computeIfAbsent(peer.zone(), _ -> new ArrayList<>()).add(nanos);
       }
     }
     byZone.values().forEach(zone -> zone.sort(null));

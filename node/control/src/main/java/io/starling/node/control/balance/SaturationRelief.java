@@ -245,7 +245,7 @@ final class SaturationRelief {
     private void project(NodeId node, int segment, double work) {
       if (cluster.reported.topology.indexOf(node) >= 0) {
         moving
-            .computeIfAbsent(node, unused -> new TreeMap<>())
+            .computeIfAbsent(node, _ -> new TreeMap<>())
             .merge(loops.loopOf(node, segment), work, Double::sum);
       }
     }

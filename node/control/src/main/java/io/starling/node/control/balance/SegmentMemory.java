@@ -150,7 +150,7 @@ final class SegmentMemory {
   }
 
   private void add(int segment, NodeId node, Refusal refusal) {
-    refusals.computeIfAbsent(segment, unused -> new TreeMap<>()).put(node, refusal);
+    refusals.computeIfAbsent(segment, _ -> new TreeMap<>()).put(node, refusal);
   }
 
   /** The primary did not carry out this node's request, so other segments get their turn. */

@@ -154,7 +154,7 @@ public final class NodeForecaster implements Expectations {
     LoadHistory<SegmentQuantity> history = histories.ofSegment(segment);
     if (history != null && !history.isEmpty()) {
       segments
-          .computeIfAbsent(segment, unused -> new SegmentForecaster(settings, pool, network))
+          .computeIfAbsent(segment, _ -> new SegmentForecaster(settings, pool, network))
           .update(history, announced.of(segment), announced.rates(segment), nowMillis);
     }
   }

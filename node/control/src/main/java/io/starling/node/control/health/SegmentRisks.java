@@ -28,7 +28,7 @@ public final class SegmentRisks implements SegmentObserver {
       segments.computeIfPresent(segment, (same, known) -> new Watched(known.model(), 0));
       return;
     }
-    Watched known = segments.computeIfAbsent(segment, unused -> new Watched(new SegmentRisk(), 0));
+    Watched known = segments.computeIfAbsent(segment, _ -> new Watched(new SegmentRisk(), 0));
     double risk = known.model().take(between.untilMillis() / 1000, health(between));
     segments.put(
         segment,

@@ -53,6 +53,6 @@ final class MoveQueue {
   }
 
   private NavigableSet<QueuedMove> ofKind(MoveKind kind) {
-    return byKind.computeIfAbsent(kind, unused -> new TreeSet<>(QueuedMove.ORDER));
+    return byKind.computeIfAbsent(kind, _ -> new TreeSet<>(QueuedMove.ORDER));
   }
 }

@@ -88,7 +88,7 @@ final class Deadlines {
         due =
             due.orEarlier(
                 byDeparting.computeIfAbsent(
-                    node, unused -> ofNode(node, view, reliefSeconds, nowSeconds)));
+                    node, _ -> ofNode(node, view, reliefSeconds, nowSeconds)));
       }
       earliest = earliest.orEarlier(due.firm()).orEarlier(due.peak());
       if (!copy.refused()) {

@@ -116,7 +116,7 @@ final class KeyStems {
     under.forEach((stem, count) -> {
       if (stem.size() > prefix.size()) {
         longer
-            .computeIfAbsent(stem.substring(0, endOfPart(stem, prefix.size())), unused -> sorted())
+            .computeIfAbsent(stem.substring(0, endOfPart(stem, prefix.size())), _ -> sorted())
             .put(stem, count);
       }
     });

@@ -57,7 +57,7 @@ public final class KnownSites {
   private boolean hasMemory(NodeId node, NodeReport report) {
     double needed = full.contains(node) ? FREE_AGAIN * report.load().capacity().memory() : 0;
     boolean has = memoryLeft(report) > needed;
-    boolean unused = has ? full.remove(node) : full.add(node);
+    boolean _ = has ? full.remove(node) : full.add(node);
     return has;
   }
 
@@ -88,7 +88,7 @@ public final class KnownSites {
     boolean ofWholeDisk = used <= capacity;
     double counted = ofWholeDisk ? used : (double) report.holdings().usedBytes();
     boolean has = counted < (fullDisks.contains(node) ? ROOM_AGAIN : FULL) * capacity;
-    boolean unused = has ? fullDisks.remove(node) : fullDisks.add(node);
+    boolean _ = has ? fullDisks.remove(node) : fullDisks.add(node);
     return has;
   }
 }

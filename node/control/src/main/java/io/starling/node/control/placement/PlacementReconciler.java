@@ -232,7 +232,7 @@ public final class PlacementReconciler {
             desired.merge(
                 segment,
                 without,
-                (planned, unused) ->
+                (planned, _) ->
                     guard.keepsZones(without.members(), planned.members()) ? planned : without));
   }
 

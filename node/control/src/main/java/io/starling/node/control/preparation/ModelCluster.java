@@ -182,7 +182,7 @@ final class ModelCluster implements Outlooks<NodeId> {
   }
 
   private void add(NodeId id, ResourceVector load) {
-    nodes.computeIfPresent(id, (unused, node) -> node.withLoad(node.load().plus(load)));
+    nodes.computeIfPresent(id, (_, node) -> node.withLoad(node.load().plus(load)));
   }
 
   private static ResourceVector cpu(double cores) {

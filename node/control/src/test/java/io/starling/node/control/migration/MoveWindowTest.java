@@ -44,7 +44,7 @@ class MoveWindowTest {
   MoveWindowTest() {
     clients.present = true;
     for (int segment = 0; segment < SEGMENTS; segment++) {
-      var unused = mover.adopted(new Configuration(segment, 1, id(1), ids(1, 2, 3)), now);
+      var _ = mover.adopted(new Configuration(segment, 1, id(1), ids(1, 2, 3)), now);
       want(segment, MoveKind.SPREAD, BYTES);
     }
   }
@@ -78,7 +78,7 @@ class MoveWindowTest {
   private void finish(int segment) {
     open.remove(segment);
     Placement<NodeId> to = wants.remove(segment).placement();
-    var unused = mover.adopted(new Configuration(segment, 2, to.primary(), to.members()), now);
+    var _ = mover.adopted(new Configuration(segment, 2, to.primary(), to.members()), now);
   }
 
   private List<Integer> started() {
@@ -300,13 +300,12 @@ class MoveWindowTest {
     leaving = true;
     for (int segment = 0; segment < SEGMENTS; segment++) {
       want(segment, MoveKind.DRAIN, BYTES);
-      var unused =
-          mover.adopted(new Configuration(SEGMENTS + segment, 1, id(2), ids(1, 2, 3)), now);
+      var _ = mover.adopted(new Configuration(SEGMENTS + segment, 1, id(2), ids(1, 2, 3)), now);
     }
     run(6_000, true);
     assertEquals(6, offers.size());
     for (int segment = SEGMENTS; segment < 2 * SEGMENTS; segment++) {
-      var unused = mover.adopted(new Configuration(segment, 2, id(2), ids(2, 3, 4)), now);
+      var _ = mover.adopted(new Configuration(segment, 2, id(2), ids(2, 3, 4)), now);
     }
     run(7_000, true);
     assertEquals(SEGMENTS, offers.size());

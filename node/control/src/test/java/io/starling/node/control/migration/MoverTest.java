@@ -55,7 +55,7 @@ class MoverTest {
   }
 
   private void adopt(long epoch, int primary, int... members) {
-    var unused = mover.adopted(new Configuration(SEGMENT, epoch, id(primary), ids(members)), now);
+    var _ = mover.adopted(new Configuration(SEGMENT, epoch, id(primary), ids(members)), now);
   }
 
   private void want(int primary, int... members) {
@@ -127,7 +127,7 @@ class MoverTest {
   void aFinishedMoveStartsTheNextWithoutVisitingOtherSegments() {
     TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
     for (int segment = 0; segment < 1000; segment++) {
-      var unused = mover.adopted(new Configuration(segment, 1, id(1), ids(1, 2, 3)), now);
+      var _ = mover.adopted(new Configuration(segment, 1, id(1), ids(1, 2, 3)), now);
       wants.put(segment, new MigrationRequest(placement(1, 1, 2, 4), MoveKind.SPREAD, 10));
     }
     mover.want(wants, stays, stays);
@@ -390,7 +390,7 @@ class MoverTest {
   void aMoveThatHasNotBegunWaitsForAnotherToTheSameNode() {
     adopt(1, 1, 1, 2, 3);
     int other = SEGMENT + 1;
-    var unused = mover.adopted(new Configuration(other, 1, id(1), ids(1, 2, 3)), now);
+    var _ = mover.adopted(new Configuration(other, 1, id(1), ids(1, 2, 3)), now);
     TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
     wants.put(SEGMENT, new MigrationRequest(placement(4, 2, 3, 4), MoveKind.FILL, 10));
     wants.put(other, new MigrationRequest(placement(4, 2, 3, 4), MoveKind.FILL, 10));
@@ -415,7 +415,7 @@ class MoverTest {
   void aMoveKeepsItsFirstCopyWhileItsSecondTargetIsBusyWithAnother() {
     adopt(1, 1, 1, 2, 3);
     int other = SEGMENT + 1;
-    var unused = mover.adopted(new Configuration(other, 1, id(1), ids(1, 2, 3)), now);
+    var _ = mover.adopted(new Configuration(other, 1, id(1), ids(1, 2, 3)), now);
     TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
     wants.put(SEGMENT, new MigrationRequest(placement(4, 2, 3, 4), MoveKind.FILL, 10));
     wants.put(other, new MigrationRequest(placement(1, 1, 4, 5), MoveKind.FILL, 10));

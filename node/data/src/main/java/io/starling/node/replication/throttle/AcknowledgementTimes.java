@@ -24,7 +24,7 @@ public final class AcknowledgementTimes {
   private final TreeMap<NodeId, Counter> counters = new TreeMap<>();
 
   public synchronized void add(NodeId backup, long nanos) {
-    Counter counter = counters.computeIfAbsent(backup, unused -> new Counter());
+    Counter counter = counters.computeIfAbsent(backup, _ -> new Counter());
     counter.writes++;
     counter.nanos += nanos;
   }

@@ -51,8 +51,7 @@ final class FencedRun extends LockingRun {
     SortedMap<Integer, Integer> bytes = new TreeMap<>();
     for (DatabaseKey key : keys) {
       int segment = reads().layout().segmentOfKey(key.key().bytes());
-      Lock.Builder fence =
-          fences.computeIfAbsent(segment, unused -> Lock.newBuilder().setFence(true));
+      Lock.Builder fence = fences.computeIfAbsent(segment, _ -> Lock.newBuilder().setFence(true));
       if (bytes.merge(segment, key.key().length() + Long.BYTES, Integer::sum) > KEYS_BYTES_MAX) {
         fence.clearKeys().setWholeSegment(true);
       } else {

@@ -195,8 +195,8 @@ public final class TransactionRecovery {
   private static SortedMap<Integer, List<Stored>> groupBy(
       List<Stored> all, ToIntFunction<Stored> segment) {
     SortedMap<Integer, List<Stored>> groups = new TreeMap<>();
-    all.forEach(each ->
-        groups.computeIfAbsent(segment.applyAsInt(each), unused -> new ArrayList<>()).add(each));
+    all.forEach(
+        each -> groups.computeIfAbsent(segment.applyAsInt(each), _ -> new ArrayList<>()).add(each));
     return groups;
   }
 }

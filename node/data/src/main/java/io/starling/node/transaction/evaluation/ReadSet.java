@@ -30,7 +30,7 @@ public final class ReadSet {
 
   /** Makes the segment a participant. */
   public SegmentReads of(int segment) {
-    return segments.computeIfAbsent(segment, unused -> new SegmentReads());
+    return segments.computeIfAbsent(segment, _ -> new SegmentReads());
   }
 
   /** In ascending order. */

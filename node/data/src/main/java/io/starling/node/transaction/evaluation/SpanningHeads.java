@@ -188,7 +188,7 @@ final class SpanningHeads {
   }
 
   private HeadTable writtenIn(int segment) {
-    return written.computeIfAbsent(segment, unused -> new HeadTable());
+    return written.computeIfAbsent(segment, _ -> new HeadTable());
   }
 
   /** The bytes that the changes add to all segments together; negative if they free more. */

@@ -68,7 +68,7 @@ final class SpanningPages implements TransactionPages {
 
   @Override
   public long fileOf(Origin origin) {
-    long file = files.computeIfAbsent(origin, unused -> newFile());
+    long file = files.computeIfAbsent(origin, _ -> newFile());
     origins.put(file, origin);
     return file;
   }
@@ -150,7 +150,7 @@ final class SpanningPages implements TransactionPages {
     }
     Origin origin = origins.get(file);
     PageId id = new PageId(file, page);
-    used.computeIfAbsent(file, unused -> new LinkedHashSet<>()).add(page);
+    used.computeIfAbsent(file, _ -> new LinkedHashSet<>()).add(page);
     byte[] content =
         origin == null || written.containsKey(id)
             ? written.getOrDefault(id, Optional.empty()).orElse(null)

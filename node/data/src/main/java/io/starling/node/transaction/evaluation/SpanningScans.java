@@ -42,10 +42,10 @@ record SpanningScans(
       return null;
     }
     return switch (every.sweep()) {
-      case KEYS -> (unused, arguments) -> keys(arguments.get(1));
-      case SCAN -> (unused, arguments) -> scan(arguments);
-      case COUNT -> (unused, arguments) -> count();
-      case RANDOM_KEY -> (unused, arguments) -> randomKey();
+      case KEYS -> (_, arguments) -> keys(arguments.get(1));
+      case SCAN -> (_, arguments) -> scan(arguments);
+      case COUNT -> (_, arguments) -> count();
+      case RANDOM_KEY -> (_, arguments) -> randomKey();
       case FLUSH_DATABASE, FLUSH_ALL, SWAP_DATABASES -> null;
     };
   }

@@ -72,7 +72,7 @@ final class WorkerPages implements TransactionPages {
 
   @Override
   public long fileOf(Origin origin) {
-    return ids.computeIfAbsent(origin, unused -> add(new File(origin, /* isCopy= */ false)));
+    return ids.computeIfAbsent(origin, _ -> add(new File(origin, /* isCopy= */ false)));
   }
 
   @Override

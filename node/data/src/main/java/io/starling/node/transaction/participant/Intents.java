@@ -23,6 +23,7 @@ import io.starling.storage.keyspace.TransactionId;
 import io.starling.storage.keyspace.TransactionRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,7 +105,7 @@ final class Intents {
     if (!changes.getLayout().isEmpty()) {
       keys.add(StoredKeys.LAYOUT_LOCK);
     }
-    return keys;
+    return Collections.unmodifiableList(keys);
   }
 
   static Key storedKey(CommandView view, KeyName name) {

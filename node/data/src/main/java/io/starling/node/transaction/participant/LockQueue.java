@@ -99,11 +99,11 @@ public final class LockQueue {
     if (waiting.add(wait)
         && request.connection() != SegmentRequest.UNORDERED
         && !request.isTransactionStep()) {
-      byConnection.computeIfAbsent(request.connection(), unused -> new ArrayDeque<>()).add(wait);
+      byConnection.computeIfAbsent(request.connection(), _ -> new ArrayDeque<>()).add(wait);
     }
     wait.claims()
-        .forEach(key ->
-            ticketsByClaim.computeIfAbsent(key, unused -> new TreeSet<>()).add(wait.ticket()));
+        .forEach(
+            key -> ticketsByClaim.computeIfAbsent(key, _ -> new TreeSet<>()).add(wait.ticket()));
   }
 
   /** Whether a request that came before this one waits for a key. */

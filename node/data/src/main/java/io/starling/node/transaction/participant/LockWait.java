@@ -59,7 +59,7 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
     Key obstacle = readThrough == null || isStopped() ? null : readThrough.obstacle();
     readThrough = null;
     if (obstacle != null) {
-      LimitExceededException unused = stopAt(obstacle);
+      LimitExceededException _ = stopAt(obstacle);
     }
     return isStopped();
   }

@@ -165,7 +165,7 @@ final class MovingKeys implements Census.HeadListener {
     if (number < firstSlot || number >= endSlot || staysInGroup(name)) {
       return null;
     }
-    Slot slot = slots.computeIfAbsent(number, unused -> new Slot());
+    Slot slot = slots.computeIfAbsent(number, _ -> new Slot());
     if (present ? slot.heads.add(head) : slot.heads.remove(head)) {
       long bytes = (present ? 1L : -1L) * (head.length() + KEY_OVERHEAD_BYTES);
       slot.heapBytes += bytes;

@@ -97,7 +97,7 @@ public final class CatalogReplica {
   public void writeAs(long newWriter) {
     writer = newWriter;
     if (hasCatalog) {
-      Reply unused = store(state);
+      Reply _ = store(state);
     }
   }
 
@@ -251,7 +251,7 @@ public final class CatalogReplica {
     hasCatalog = true;
     host.publish(content);
     // After a failure the summary stays behind, so peers send again.
-    Reply unused = store(next);
+    Reply _ = store(next);
   }
 
   private Reply store(CatalogState next) {

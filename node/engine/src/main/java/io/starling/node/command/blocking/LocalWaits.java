@@ -206,7 +206,7 @@ public final class LocalWaits {
       switch (next.begin(hasKeepAlives, now)) {
         case NONE -> {}
         case KEEP_ALIVE ->
-            bySegment.computeIfAbsent(next.segment(), unused -> new ArrayList<>()).add(next);
+            bySegment.computeIfAbsent(next.segment(), _ -> new ArrayList<>()).add(next);
         case RENEWAL ->
             next.holder()
                 .message(WaitRequest.RENEW)

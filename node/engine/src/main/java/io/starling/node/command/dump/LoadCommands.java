@@ -152,7 +152,7 @@ public final class LoadCommands {
     long deadline = payload.count();
 
     // Waits for a transfer of the key, which would leave the earlier pieces behind.
-    EntryHeader unused = view.header(key);
+    EntryHeader _ = view.header(key);
     StagedValue staged = new StagedValue(view, arguments.get(2));
     if (staged.outcome() == Outcome.OPEN) {
       Outcome skipped = reasonToSkip(view, key, deadline, replace);

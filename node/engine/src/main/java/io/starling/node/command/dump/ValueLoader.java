@@ -204,7 +204,7 @@ public final class ValueLoader implements Consumer<ValuePart> {
     finishBatch();
     Dictionary hash = new Dictionary(collection(ValueType.HASH));
     List<byte[]> names = new ArrayList<>();
-    long unused =
+    long _ =
         hash.scan(
             later.nameHash(),
             item -> {

@@ -60,7 +60,7 @@ public final class HashValue {
 
   /** Removes about so many expired fields of a key. */
   public static void reclaim(SegmentView view, Key key, int fieldsMax) {
-    HashValue unused = open(PagedValue.openOrEmpty(view, key, ValueType.HASH), fieldsMax);
+    HashValue _ = open(PagedValue.openOrEmpty(view, key, ValueType.HASH), fieldsMax);
   }
 
   /**

@@ -20,7 +20,7 @@ final class Transfers {
   private Transfers() {}
 
   static Reply rename(SegmentView view, List<byte[]> arguments) {
-    boolean unused = rename(view, arguments, /* replace= */ true);
+    boolean _ = rename(view, arguments, /* replace= */ true);
     return Reply.OK;
   }
 

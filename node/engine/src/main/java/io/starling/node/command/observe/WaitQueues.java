@@ -118,8 +118,8 @@ public final class WaitQueues {
       lastTicket = Math.max(lastTicket, interest.shared() ? 0 : interest.ticket());
       for (DatabaseKey key : interest.keys()) {
         queues
-            .computeIfAbsent(key, unused -> new LinkedHashMap<>())
-            .computeIfAbsent(interest.queue(), unused -> new TreeSet<>(BY_TICKET))
+            .computeIfAbsent(key, _ -> new LinkedHashMap<>())
+            .computeIfAbsent(interest.queue(), _ -> new TreeSet<>(BY_TICKET))
             .add(interest);
       }
     }

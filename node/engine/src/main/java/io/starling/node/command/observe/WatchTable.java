@@ -72,7 +72,7 @@ public final class WatchTable {
     watches.putLast(token, watch);
     keys.forEach((key, exists) -> {
       if (watch.existed.putIfAbsent(key, exists) == null) {
-        tokensByKey.computeIfAbsent(key, unused -> new LinkedHashSet<>()).add(token);
+        tokensByKey.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(token);
         bytes += key.observedBytes();
       }
     });

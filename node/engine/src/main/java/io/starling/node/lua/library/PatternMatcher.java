@@ -143,7 +143,7 @@ final class PatternMatcher implements AutoCloseable {
   private int advance(PatternItem next, int at) {
     return switch (next) {
       case PatternItem.Greedy greedy -> takeAll(greedy, at);
-      case PatternItem.Lazy unused -> {
+      case PatternItem.Lazy _ -> {
         choices.addLast(new Choice(item, at, at));
         yield at;
       }
@@ -155,7 +155,7 @@ final class PatternMatcher implements AutoCloseable {
       case PatternItem.Balanced pair -> skipBalanced(pair, at);
       case PatternItem.Frontier(BitSet bytes) ->
           !bytes.get(byteOrZero(at - 1)) && bytes.get(byteOrZero(at)) ? at : FAILED;
-      case PatternItem.SubjectEnd unused -> at == subject.length() ? at : FAILED;
+      case PatternItem.SubjectEnd _ -> at == subject.length() ? at : FAILED;
       case PatternItem.Malformed malformed -> throw machine.error(malformed.message());
     };
   }

@@ -48,7 +48,7 @@ final class StringSearch {
     int[] resume = {0};
     return new Builtin(
         machine,
-        unused -> {
+        _ -> {
           try (PatternMatcher matcher = new PatternMatcher(machine, subject, pattern, false)) {
             boolean found = matcher.find(resume[0]);
             resume[0] = matcher.resume();

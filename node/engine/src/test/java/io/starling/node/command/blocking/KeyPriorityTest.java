@@ -145,7 +145,7 @@ class KeyPriorityTest extends FakeCluster {
 
   @Test
   void keepsTheOrderOfKeysInOneSegmentBehindASilentWaiter() {
-    Worker unused = worker("0");
+    Worker _ = worker("0");
     Worker second = worker("0 3");
     push(0, 3);
 
@@ -159,7 +159,7 @@ class KeyPriorityTest extends FakeCluster {
 
   @Test
   void doesNotWaitLongForAWaiterThatAwaitsAnotherTurnItself() {
-    Worker unused = worker("2");
+    Worker _ = worker("2");
     Worker first = worker("2 0");
     Worker second = worker("0 1");
     push(0, 1, 2);

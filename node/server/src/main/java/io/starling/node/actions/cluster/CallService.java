@@ -89,7 +89,7 @@ final class CallService {
     Endpoint endpoint = new Endpoint(target.nodeId(), target.incarnation());
     thread.execute(() -> {
       core.call(endpoint, action, parameters, System.nanoTime(), result::complete);
-      var unused =
+      var _ =
           thread.schedule(
               () -> core.expire(System.nanoTime()),
               action.timeout().toNanos(),
@@ -99,7 +99,7 @@ final class CallService {
   }
 
   void stop() {
-    var unused = thread.shutdownNow();
+    var _ = thread.shutdownNow();
   }
 
   private Outcome run(PeerAction action, Request request) {

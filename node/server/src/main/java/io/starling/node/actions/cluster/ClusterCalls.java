@@ -90,12 +90,12 @@ final class ClusterCalls {
         calls.entrySet().stream()
             .map(call -> waitFor(call.getKey(), call.getValue()))
             .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(waits).thenApplyAsync(unused -> collect(calls, type), worker);
+    return CompletableFuture.allOf(waits).thenApplyAsync(_ -> collect(calls, type), worker);
   }
 
   private CompletableFuture<CallResult> waitFor(NodeId node, CompletableFuture<CallResult> call) {
     long millis = silent.contains(node) ? SILENT_WAIT_MILLIS : WAIT_MILLIS;
-    var unused =
+    var _ =
         call.thenAccept(result -> {
           if (result.isDone()) {
             silent.remove(node);

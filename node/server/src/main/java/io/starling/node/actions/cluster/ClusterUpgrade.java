@@ -56,7 +56,7 @@ final class ClusterUpgrade {
       return new Outcome.Refused(String.join("\n", report.obstacles()));
     }
     if (!report.begun() && report.segmentsChecked() == report.segments()) {
-      var unused = local.raise(levelParameter(TARGET));
+      var _ = local.raise(levelParameter(TARGET));
       report = survey(/* finalizing= */ true);
     }
     return new Outcome.Done(report.toJson());
@@ -156,7 +156,7 @@ final class ClusterUpgrade {
 
   private void ask(NodeId node, int level) {
     if (asked.add(node)) {
-      var unused =
+      var _ =
           calls
               .call(node, PeerAction.RAISE_LEVEL, levelParameter(level))
               .thenAccept(result -> {

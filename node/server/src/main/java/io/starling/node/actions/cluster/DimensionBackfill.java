@@ -64,7 +64,7 @@ final class DimensionBackfill {
             after.value().substring(0, half),
             "tail",
             after.value().substring(half));
-    var unused =
+    var _ =
         calls
             .call(peer, PeerAction.DIMENSION_HISTORY, parameters)
             .thenCompose(result -> service.withTracker(tracker -> merge(tracker, result)));

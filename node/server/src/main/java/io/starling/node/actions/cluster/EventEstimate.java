@@ -83,8 +83,8 @@ record EventEstimate(
     Map<Integer, List<SegmentLayout.Range>> slots = new TreeMap<>();
     layout
         .ranges()
-        .forEach(range ->
-            slots.computeIfAbsent(range.segment(), unused -> new ArrayList<>()).add(range));
+        .forEach(
+            range -> slots.computeIfAbsent(range.segment(), _ -> new ArrayList<>()).add(range));
     List<EventSegment> changed = new ArrayList<>();
     for (Configuration known : configurations) {
       int segment = known.segment();

@@ -168,7 +168,7 @@ public final class HistoryBackup {
   Outcome segmentHistory(Map<String, String> parameters) {
     int segment = SavedHistory.segmentOf(parameters.getOrDefault("segment", ""));
     return turn.of(
-            unused -> {
+            _ -> {
               LoadHistory<SegmentQuantity> history = store().ofSegment(segment);
               return new Outcome.Done(
                   history == null || history.isEmpty()
@@ -267,8 +267,7 @@ public final class HistoryBackup {
       }
       case SavedHistory.DIMENSION ->
           takeDimension(Json.readUnchecked(TrackedValues.Saved.class, new String(item, UTF_8)));
-      default ->
-          turn.of(unused -> takeSegment(SavedHistory.segmentOf(subject), item)).perform(Map.of());
+      default -> turn.of(_ -> takeSegment(SavedHistory.segmentOf(subject), item)).perform(Map.of());
     };
   }
 

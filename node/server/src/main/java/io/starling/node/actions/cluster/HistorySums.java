@@ -76,7 +76,7 @@ final class HistorySums {
     List<KnownEvent> relevant = within(events, steps);
     List<KnownEvent> exact =
         relevant.stream().filter(event -> !MeanFactors.isAveraged(event)).toList();
-    Sum sum = sums.computeIfAbsent(exact, unused -> new Sum(steps));
+    Sum sum = sums.computeIfAbsent(exact, _ -> new Sum(steps));
     long firstCell = window.resolution.cellAt(startMillis(steps));
     boolean begun = false;
     boolean gap = false;
@@ -102,7 +102,7 @@ final class HistorySums {
       Sum sum =
           sums.computeIfAbsent(
               group.events().stream().map(HistoryReport.Event::known).toList(),
-              unused -> new Sum(window.stepsKept()));
+              _ -> new Sum(window.stepsKept()));
       int step = sum.rates.length - group.rates().size();
       for (double rate : group.rates()) {
         if (rate >= 0) {

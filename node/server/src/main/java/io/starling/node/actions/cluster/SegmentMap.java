@@ -110,8 +110,7 @@ record SegmentMap(NodeId self, Controller controller, KnownLayout layouts) {
       Map<NodeId, Part> parts) {
     int count = configurations.segmentCount();
     Map<NodeId, Integer> indexes = new LinkedHashMap<>();
-    Function<NodeId, Integer> index =
-        node -> indexes.computeIfAbsent(node, unused -> indexes.size());
+    Function<NodeId, Integer> index = node -> indexes.computeIfAbsent(node, _ -> indexes.size());
     live.forEach(node -> indexes.put(node, indexes.size()));
     List<Integer> primary = new ArrayList<>(count);
     List<List<Integer>> members = new ArrayList<>(count);

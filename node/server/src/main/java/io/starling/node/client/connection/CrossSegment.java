@@ -57,7 +57,7 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
   public void runLarge(
       Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
     if (!isAvailable(connection)) {
-      boolean unused = connection.session().takeAsking();
+      boolean _ = connection.session().takeAsking();
       Reply misrouted =
           connection.misrouting(SlotWitnesses.of(command, arguments), Access.of(command));
       if (misrouted != null) {
@@ -91,7 +91,7 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
     Session session = connection.session();
     List<byte[]> arguments = transaction.arguments();
     if (isLarge(connection, arguments)) {
-      boolean unused = reply.stepAside();
+      boolean _ = reply.stepAside();
     }
     connection.runAfterAllBefore(
         CommandTable.forSegment(arguments),

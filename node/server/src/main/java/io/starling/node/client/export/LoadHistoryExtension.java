@@ -28,7 +28,7 @@ public record LoadHistoryExtension(
   }
 
   private void load(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
-    var unused =
+    var _ =
         restore
             .apply(Arguments.word(arguments.get(1)), arguments.get(2))
             .thenAcceptAsync(

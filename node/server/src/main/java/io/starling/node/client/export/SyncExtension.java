@@ -81,8 +81,7 @@ public final class SyncExtension implements ConnectionExtension {
     Reply refusal = instantMillis > 0 ? connection.recheck(ACL_LIST) : Arguments.NOT_AN_INTEGER;
     if (refusal == null) {
       connection.holdUntilAnswered();
-      var unused =
-          lastBackup.note(instantMillis).thenAcceptAsync(reply::receive, connection.loop());
+      var _ = lastBackup.note(instantMillis).thenAcceptAsync(reply::receive, connection.loop());
     } else {
       reply.receive(refusal);
     }

@@ -95,7 +95,7 @@ public final class ScanCoverage {
     Map<NodeId, Long> primaries = new TreeMap<>();
     int counts = 0;
     for (int segment = 0; segment < view.layout().segmentCount(); segment++) {
-      Gain unused = latestGain(segment);
+      Gain _ = latestGain(segment);
       SegmentPlacement placement = view.placement(segment);
       primaries.putIfAbsent(
           placement.primary(), primarySinceNanos.getOrDefault(placement.primary(), now));

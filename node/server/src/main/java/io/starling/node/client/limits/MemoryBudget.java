@@ -100,7 +100,7 @@ public final class MemoryBudget {
 
     /** The connection is gone, and whatever it held will be. */
     public void end() {
-      boolean unused = hold(0);
+      boolean _ = hold(0);
       ended = true;
     }
   }

@@ -21,7 +21,7 @@ public record ClientGroup(String key, List<Connection> connections) {
 
   public static List<ClientGroup> of(List<Connection> all) {
     Map<String, List<Connection>> byKey = new LinkedHashMap<>();
-    all.forEach(each -> byKey.computeIfAbsent(keyOf(each), unused -> new ArrayList<>()).add(each));
+    all.forEach(each -> byKey.computeIfAbsent(keyOf(each), _ -> new ArrayList<>()).add(each));
     return byKey.entrySet().stream()
         .map(each -> new ClientGroup(each.getKey(), each.getValue()))
         .toList();

@@ -112,7 +112,7 @@ final class SubscribeCommands implements ConnectionExtension {
       } else {
         broker.query(
             NameFilter.listing(SubscriptionKind.CHANNEL, List.of()),
-            unused -> connection.loop().execute(answer));
+            _ -> connection.loop().execute(answer));
       }
     };
   }

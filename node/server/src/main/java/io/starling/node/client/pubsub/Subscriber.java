@@ -127,6 +127,6 @@ public final class Subscriber implements Subscriptions.Listener {
   }
 
   private Set<Key> setOf(SubscriptionKind kind) {
-    return names.computeIfAbsent(kind, unused -> new LinkedHashSet<>());
+    return names.computeIfAbsent(kind, _ -> new LinkedHashSet<>());
   }
 }

@@ -2,6 +2,7 @@ package io.starling.node.client.sentinel;
 
 import io.starling.node.client.cluster.ClusterNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -51,7 +52,7 @@ public final class SentinelEvents {
       }
     });
     before = now;
-    return events;
+    return Collections.unmodifiableList(events);
   }
 
   private static Event ofReplica(

@@ -115,7 +115,7 @@ public final class ServiceDirectory {
         switches.add(new Switch(each.getKey(), from, to));
       }
     }
-    return switches;
+    return Collections.unmodifiableList(switches);
   }
 
   private SortedMap<NodeId, ClusterNode> best(List<Candidate> candidates, long nowNanos) {
@@ -127,8 +127,7 @@ public final class ServiceDirectory {
       all.put(id, each.node());
       if (!each.leaving()) {
         staying.put(id, each.node());
-        if (nowNanos - stayingSinceNanos.computeIfAbsent(id, unused -> nowNanos)
-            >= SETTLING.toNanos()) {
+        if (nowNanos - stayingSinceNanos.computeIfAbsent(id, _ -> nowNanos) >= SETTLING.toNanos()) {
           settled.put(id, each.node());
         }
       }

@@ -51,7 +51,7 @@ public final class CommandStatistics {
 
   private synchronized LoopStatistics register(Executor loop) {
     Map<Executor, LoopStatistics> next = new LinkedHashMap<>(loops);
-    LoopStatistics statistics = next.computeIfAbsent(loop, unused -> new LoopStatistics());
+    LoopStatistics statistics = next.computeIfAbsent(loop, _ -> new LoopStatistics());
     loops = next;
     return statistics;
   }

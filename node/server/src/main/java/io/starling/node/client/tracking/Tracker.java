@@ -123,7 +123,7 @@ public final class Tracker implements NoticeReceiver {
     if (!caching.add(client)) {
       return;
     }
-    CompletableFuture<Boolean> unused = start();
+    CompletableFuture<Boolean> _ = start();
   }
 
   synchronized void close(TrackedClient client) {

@@ -51,7 +51,7 @@ public record TrackingService(Tracker tracker, NodeLevel level, RandomGenerator 
     } else if (level.current() < FeatureLevel.ELASTIC) {
       reply.receive(Arguments.error(NodeLevel.refusal("CLIENT TRACKING", FeatureLevel.ELASTIC)));
     } else {
-      Future<?> unused =
+      Future<?> _ =
           tracker
               .start()
               .thenRunAsync(() -> reply.receive(change(connection, arguments)), connection.loop());

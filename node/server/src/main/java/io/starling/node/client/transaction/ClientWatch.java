@@ -118,9 +118,7 @@ final class ClientWatch {
     SegmentLayout layout = connection.session().layout();
     SortedMap<Integer, List<byte[]>> bySegment = new TreeMap<>();
     names.forEach(name ->
-        bySegment
-            .computeIfAbsent(layout.segmentOfKey(name), unused -> new ArrayList<>())
-            .add(name));
+        bySegment.computeIfAbsent(layout.segmentOfKey(name), _ -> new ArrayList<>()).add(name));
     SortedMap<Integer, Reply> answers = new TreeMap<>();
     bySegment.forEach((segment, own) ->
         submitInOrder(

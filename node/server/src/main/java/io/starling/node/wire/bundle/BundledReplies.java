@@ -88,6 +88,7 @@ final class BundledReplies {
   }
 
   /** Not a pattern switch, which is linked at its first use and would discard compiled code. */
+  @SuppressWarnings("IfChainToSwitch")
   static byte typeOf(Reply reply) {
     if (reply instanceof Reply.Bulk) {
       return BULK;

@@ -55,7 +55,7 @@ class ArgumentMemoryTest {
           sizes.remove(next);
         } else {
           long wanted = Math.min(size, next.bytes() + 1 + random.nextLong(15 * MIB));
-          boolean unused = next.growTo(wanted, wanted == size && random.nextBoolean());
+          boolean _ = next.growTo(wanted, wanted == size && random.nextBoolean());
         }
         assertTrue(memory.usedBytes() <= 80 * MIB, "seed " + seed);
       }

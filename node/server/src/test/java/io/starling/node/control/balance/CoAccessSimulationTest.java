@@ -108,7 +108,7 @@ class CoAccessSimulationTest {
       for (int i = 0; i < copies; i++) {
         long at = nowNanos + random.nextInt(DELAY_SECONDS_MAX + 1) * SECOND;
         deliveries
-            .computeIfAbsent(at, unused -> new ArrayList<>())
+            .computeIfAbsent(at, _ -> new ArrayList<>())
             .add(() -> nodes.get(to).receive(from, CoAccessCodec.decode(bytes), at));
       }
     }

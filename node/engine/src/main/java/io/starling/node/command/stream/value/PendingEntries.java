@@ -150,7 +150,7 @@ public final class PendingEntries {
     TreeEditor editor = byId.editor();
     for (int left = count; left > 0; left -= STEP) {
       List<byte[]> keys = new ArrayList<>();
-      owned.visit(Tree.EMPTY, (key, unused) -> keys.add(byId.prefixed(key)) && keys.size() < STEP);
+      owned.visit(Tree.EMPTY, (key, _) -> keys.add(byId.prefixed(key)) && keys.size() < STEP);
       keys.forEach(editor::remove);
       editor.finish();
       owned.removeAtMost(STEP);
