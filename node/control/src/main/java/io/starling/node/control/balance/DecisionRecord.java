@@ -4,6 +4,7 @@ import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DecisionRecord {
   static final DecisionRecord NONE = suspended(Obstacle.NO_REPORTS.hold(), 0);
+
+  /** The part of a line that fits 80 columns with an indent, if the rest does not. */
+  private static final Pattern LONG_LINE = Pattern.compile("(?=.{79})(.{1,78}) ");
 
   /** The last resort ignores these, so its own hold tells why nothing moves. */
   private static final List<Enum<?>> NOT_FINAL =
@@ -85,9 +89,11 @@ public final class DecisionRecord {
 
   /** A line for each rule, and a second one for what held it. */
   public String text() {
-    return suspension != null
-        ? "No balancing move starts now: " + suspension.text() + ".\n"
-        : outcomes.stream().map(this::line).collect(Collectors.joining());
+    String text =
+        suspension != null
+            ? "No balancing move starts now: " + suspension.text() + ".\n"
+            : outcomes.stream().map(this::line).collect(Collectors.joining());
+    return LONG_LINE.matcher(text).replaceAll("$1\n  ");
   }
 
   private String line(Outcome outcome) {

@@ -38,6 +38,9 @@ class DecisionRecordTest extends BalancerFixture {
     assertTrue(balancer.latestDecision().standstill().endsWith(until));
     assertEquals(balancer.latestDecision().text(), preview().record().text());
     assertTrue(preview().record().text().contains("overload     held [quota_cut]"));
+    String text = preview().record().text();
+    assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
+    assertTrue(text.replace("\n  ", " ").contains(until), text);
     assertEquals(1, balancer.counts().holds().get("quota_cut"));
     List<Verdict> verdicts = preview().explain(0).stream().map(Explanation::verdict).toList();
     assertEquals(List.of(Verdict.RULE_WAITS, Verdict.NOT_CHOSEN), verdicts);
