@@ -35,6 +35,7 @@ public final class LoadedCluster {
   /** Of the bandwidth: copies give way to clients, but come to an end. */
   private static final double BANDWIDTH_SHARE_MIN = 0.05;
 
+  private static final int SETTLING_SECONDS = 7200;
   private static final int PERIOD_SECONDS = 300;
   private static final int DAY_SECONDS = 86_400;
 
@@ -91,6 +92,7 @@ public final class LoadedCluster {
       copy.cluster.adopt(segment.configuration);
       copy.cluster.segments().get(segment.number).setSteadyLoad(segment.minuteCores);
     }
+    cluster.nodes().forEach(node -> copy.cluster.node(node.id).hasShed = node.hasShed);
     return copy;
   }
 
@@ -133,7 +135,8 @@ public final class LoadedCluster {
       }
       segment.setSteadyLoad(sum * PERIOD_SECONDS / DAY_SECONDS);
     }
-    EvenPlacement.apply(cluster);
+    new BalanceRun(cluster, policy, ages, conduct(List.of()), seed)
+        .run(from - SETTLING_SECONDS, from, second -> {});
   }
 
   private void step(Workload workload, Traffic traffic, int second) {
