@@ -116,7 +116,8 @@ public final class LoadMonitor {
         predictions,
         command,
         tracker.marginalShare(segment, command.demand()),
-        forecaster.added(segment, predictions, wallMillis).stream().map(prices()::use).toList());
+        forecaster.added(segment, predictions, wallMillis).stream().map(prices()::use).toList(),
+        forecaster.baseline(segment));
   }
 
   /**

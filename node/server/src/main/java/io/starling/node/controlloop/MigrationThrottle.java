@@ -33,6 +33,10 @@ public final class MigrationThrottle {
   private static final long SAMPLE_NANOS_MIN = Duration.ofMillis(200).toNanos();
 
   private static final long WARNING_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** A copy that waits while its target takes another source's looks stalled for a shorter time. */
+  private static final long LATE_NANOS = Duration.ofSeconds(20).toNanos();
+
   private static final int SAMPLES_PER_PLAN = 4;
 
   private final NodeParts node;
@@ -44,6 +48,7 @@ public final class MigrationThrottle {
   private volatile double fillSeconds = Double.POSITIVE_INFINITY;
   private long sampledAtNanos = System.nanoTime();
   private long warnAtNanos = sampledAtNanos;
+  private long onTimeAtNanos = sampledAtNanos;
   private long samples;
   private boolean wasMoving;
 
@@ -108,7 +113,8 @@ public final class MigrationThrottle {
     if (report.limit() != PaceLimit.NONE) {
       LOG.debug("Moves may copy {} bytes/s ({}) after {}", (long) rate, report.limit(), sample);
     }
-    if (report.isLate() && nanos - warnAtNanos >= 0) {
+    onTimeAtNanos = report.isLate() ? onTimeAtNanos : nanos;
+    if (nanos - onTimeAtNanos >= LATE_NANOS && nanos - warnAtNanos >= 0) {
       warnAtNanos = nanos + WARNING_NANOS;
       LOG.warn(
           "Moves are expected to miss their {} deadline in {} s, with {} bytes left; see `starling status`",

@@ -246,6 +246,12 @@ public final class NodeForecaster implements Expectations {
         : fitted;
   }
 
+  /** The commands per second of the last minute that those predictions know; infinite if none. */
+  public double baseline(int segment) {
+    SegmentForecaster known = segments.get(segment);
+    return known == null ? Double.POSITIVE_INFINITY : known.baseline();
+  }
+
   /**
    * The highest of those predictions, given the present commands per second; 0 if there is none.
    */

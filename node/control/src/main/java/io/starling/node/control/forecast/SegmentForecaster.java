@@ -165,6 +165,11 @@ final class SegmentForecaster {
     return result == null ? Demand.NONE : result.usual().ofOneCommand();
   }
 
+  /** See {@link ShortTermForecaster#baseline}. */
+  double baseline() {
+    return shortTerm.baseline();
+  }
+
   /** The load at the last look. */
   double load() {
     return result == null ? 0 : result.load();

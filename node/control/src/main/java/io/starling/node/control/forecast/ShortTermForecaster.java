@@ -26,6 +26,7 @@ final class ShortTermForecaster {
   private @Nullable ShortTermModel model;
   private long nextMinute;
   private double lastLoad;
+  private double baseline = Double.POSITIVE_INFINITY;
 
   ShortTermForecaster(List<Duration> horizons) {
     this.horizons = horizons;
@@ -47,6 +48,7 @@ final class ShortTermForecaster {
       for (SegmentQuantity quantity : SegmentForecaster.COMMANDS) {
         load += history.perSecond(Resolution.MINUTE, quantity, nextMinute);
       }
+      baseline = Double.isNaN(load) ? baseline : load;
       load = rates.takeOut(load, nextMinute * MINUTE_MILLIS, MINUTE_MILLIS);
       if (!Double.isNaN(load)) {
         lastLoad =
@@ -57,6 +59,11 @@ final class ShortTermForecaster {
         model.add(lastLoad);
       }
     }
+  }
+
+  /** The load of the last added minute, events included; infinite if there is none. */
+  double baseline() {
+    return baseline;
   }
 
   /**

@@ -81,6 +81,12 @@ public final class OutlookTracker {
       Arrays.setAll(rates, rate -> new SegmentLevel());
     }
 
+    void take(SegmentForecast latest) {
+      Demand one = latest.perCommand().demand();
+      double ownPart = one.reads() + writesOf(one);
+      forecast = ownPart > 0 ? latest.at((reads + writes) / ownPart) : latest;
+    }
+
     Prediction prediction(int horizon) {
       List<Prediction> all = forecast.predictions();
       return horizon < all.size() ? all.get(horizon) : Prediction.UNCHANGED;
@@ -161,7 +167,6 @@ public final class OutlookTracker {
       Segment segment = segments.get(i);
       segment.age = shifted ? -SETTLING_SECONDS : Math.min(window, segment.age + seconds);
       segment.measuredSeconds += seconds;
-      segment.forecast = forecasts.apply(segment.number);
       double weight = seconds / Math.max(seconds, segment.age);
       double varianceWeight = seconds / Math.max(VARIANCE_SECONDS, segment.age);
       Resources asBackup = loads.get(i).recent().asBackup();
@@ -171,6 +176,7 @@ public final class OutlookTracker {
       Demand demand = loads.get(i).recent().demand();
       segment.reads += weight * (demand.reads() - segment.reads);
       segment.writes += weight * (writesOf(demand) - segment.writes);
+      segment.take(forecasts.apply(segment.number));
       double work = WorkCost.work(demand, segment.primary).here();
       segment.cpu.average(segment.rates[CPU], segment.forecast.marginalShare(), work, weight);
       segment.cpu.hold(

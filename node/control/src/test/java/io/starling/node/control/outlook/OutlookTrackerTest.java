@@ -91,6 +91,33 @@ class OutlookTrackerTest {
     assertEquals(1, tracker.total().mean(1, 0), 1e-9);
   }
 
+  /** Ten writes a second are forecast to become 5,010, and do so before the minute ends. */
+  @ParameterizedTest
+  @CsvSource({"5010, 5010", "3000, 5010", "8000, 8000"})
+  void aRiseThatHasBegunDoesNotCountTwice(double measured, double expected) {
+    forecast =
+        new SegmentForecast(
+            List.of(new Prediction(1, 5_000, 0)), writes(1, true), 1, List.of(), 10);
+    runWrites(30, 10);
+    double perWrite = level() / 10;
+    assertEquals(5_010, tracker.total().mean(1, 0) / perWrite, 1);
+    assertFalse(tracker.hasRiseBegunWithin(Duration.ofSeconds(30)));
+
+    tracker.loadDropped();
+    runWrites(5, measured);
+    assertEquals(measured, level() / perWrite, 1);
+    assertEquals(expected, tracker.total().mean(1, 0) / perWrite, 1);
+  }
+
+  private void runWrites(int seconds, double perSecond) {
+    SegmentUse use = writes(perSecond, true);
+    SegmentLoad load =
+        new SegmentLoad(0, true, 0, 0, KeyShares.NONE, 0, List.of(), use, use, List.of());
+    for (int i = 0; i < seconds; i++) {
+      tracker.update(CAPACITY, List.of(load), _ -> forecast, ++second * 1_000_000_000);
+    }
+  }
+
   /** Ten writes a second become 5,010, and each costs a backup 10 microseconds when it is alone. */
   @ParameterizedTest
   @CsvSource({
