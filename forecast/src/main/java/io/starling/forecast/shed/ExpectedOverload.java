@@ -101,6 +101,23 @@ final class ExpectedOverload<N extends Comparable<N>> {
     return share;
   }
 
+  /** The highest share of this node's load that is expected above its limit while at risk. */
+  double excessShare() {
+    Outlook own = loads[cluster.self()];
+    double share = 0;
+    for (int moment = 0; moment < limits.length; moment++) {
+      for (int rate = 0; rate < Outlook.RATES; rate++) {
+        double mean = own.mean(moment, rate) * scales[cluster.self()][rate];
+        if (mean > 0 && mayExceed(moment, rate)) {
+          double variance = variance(own.variance(moment, rate), scales[cluster.self()][rate]);
+          share =
+              Math.max(share, Exceedance.expected(mean - limits[moment][rate], variance) / mean);
+        }
+      }
+    }
+    return share;
+  }
+
   /** By how much this node's expected overload falls without a load, over some moments. */
   double relief(Outlook load, int first, int last) {
     return -change(cluster.self(), load, -1, first, last);

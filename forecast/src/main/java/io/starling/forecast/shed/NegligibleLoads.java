@@ -16,7 +16,12 @@ public final class NegligibleLoads {
 
   /** The negligible ones, given each segment's share of its node's load. */
   public static SortedSet<Integer> among(SortedMap<Integer, Double> shares) {
-    double least = smallestThatCounts(shares);
+    return among(shares, 1);
+  }
+
+  /** The same, but together they are also at most half of an excess, as a share of that load. */
+  static SortedSet<Integer> among(SortedMap<Integer, Double> shares, double excess) {
+    double least = smallestThatCounts(shares, Math.min(SHARE, excess / 2));
     TreeSet<Integer> negligible = new TreeSet<>();
     shares.forEach((segment, share) -> {
       if (share < least) {
@@ -26,11 +31,11 @@ public final class NegligibleLoads {
     return negligible;
   }
 
-  private static double smallestThatCounts(SortedMap<Integer, Double> shares) {
+  private static double smallestThatCounts(SortedMap<Integer, Double> shares, double sumMax) {
     double sum = 0;
     for (double share : shares.values().stream().sorted().toList()) {
       sum += share;
-      if (sum > SHARE) {
+      if (sum > sumMax) {
         return share;
       }
     }

@@ -278,7 +278,7 @@ final class OverloadSearch<N extends Comparable<N>> {
             segment.segment(), overload.shareAtRisk(outlooks.ofMove(segment.segment(), roleOnly)));
       }
     }
-    return NegligibleLoads.among(shares);
+    return NegligibleLoads.among(shares, overload.excessShare());
   }
 
   private @Nullable Verdict against(Candidate<N> candidate, int target) {
