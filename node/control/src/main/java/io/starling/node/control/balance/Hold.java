@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 record Hold(Enum<?> cause, int segment, String text, @Nullable Duration left) {
   static final int NO_SEGMENT = -1;
 
+  /** In place of the number of an event loop. */
+  static final int WHOLE_NODE = -1;
+
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -68,7 +71,9 @@ record Hold(Enum<?> cause, int segment, String text, @Nullable Duration left) {
   }
 
   Hold onLoop(int loop) {
-    return new Hold(cause, segment, "on event loop " + loop + ", " + text, left);
+    return loop == WHOLE_NODE
+        ? this
+        : new Hold(cause, segment, "on event loop " + loop + ", " + text, left);
   }
 
   /** The name of its cause in reports and metrics. */

@@ -1,63 +1,83 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Move.MoveCopy;
 import io.starling.forecast.shed.MoveFilter;
-import io.starling.forecast.shed.Outlook;
-import io.starling.forecast.shed.Outlooks;
 import io.starling.forecast.shed.OverloadRisk;
 import io.starling.forecast.shed.OverloadRule;
-import io.starling.forecast.shed.Past;
-import io.starling.forecast.shed.Resource;
-import io.starling.forecast.shed.ResourceVector;
 import io.starling.forecast.shed.Verdict;
-import io.starling.forecast.shed.View;
-import io.starling.node.load.LoadView;
-import io.starling.node.load.SegmentUse;
+import io.starling.gossip.status.LoadReport;
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@link OverloadRule} to the latest measurements alone, for a node that has stayed
- * overloaded without finding a move. Back-off, forecasts, learned costs and its own lag no longer
- * count, and a role may leave a segment that waits to fill a node.
+ * Applies {@link OverloadRule} to the {@link PresentLoad} of a node, or of one of its event loops,
+ * that has stayed over the threshold without a move. Back-off, forecasts, learned costs and its own
+ * lag no longer count, and a segment may leave a fill.
  *
- * <p>In return only primary roles move, and only to healthy nodes that have room for them.
+ * <p>In return a target must be healthy and stay under the threshold. Copies move only for a loop
+ * of a healthy node, whose other cores can send them.
  */
-record LastResort(BalancerState state, MoveConstraints allowed)
-    implements Outlooks<NodeId>, MoveFilter<NodeId> {
+record LastResort(BalancerState state, MoveConstraints allowed, PresentLoad load)
+    implements MoveFilter<NodeId> {
   /**
+   * The moves for the node, or else for its busiest loop that has any.
+   *
    * @param outer what the planner holds this rule back for, if anything
    */
-  Ruling choose(@Nullable Hold outer) {
-    if (outer != null) {
-      boolean overloaded = state.isOverloaded(allowed.cluster().report(state.self));
-      return Ruling.without(LoadRule.LAST_RESORT, overloaded ? outer : null);
+  static Ruling choose(BalancerState state, MoveConstraints allowed, @Nullable Hold outer) {
+    ProjectedCluster cluster = allowed.cluster();
+    LoadReport own = cluster.report(state.self);
+    List<Integer> places = new ArrayList<>(state.overloadedLoops(own));
+    if (state.isOverloaded(own)) {
+      places.addFirst(Hold.WHOLE_NODE);
     }
-    OverloadRule<NodeId> rule = new OverloadRule<NodeId>(state.policy, List.of()).within(this);
-    OverloadRisk risk = rule.risks(allowed.cluster().ownCapacity(), ofNode(state.self)).getFirst();
-    return risk.utilisation() > risk.threshold()
-        ? Ruling.ofRisk(LoadRule.LAST_RESORT, rule.decide(view(), this), state.self, risk)
-            .judgedBy(segment -> rule.explain(view(), this, segment))
-        : Ruling.of(LoadRule.LAST_RESORT, LoadDecisions.NOT_OVER, Reason.NONE, risk.resource());
+    Ruling first = Ruling.without(LoadRule.LAST_RESORT, null);
+    for (int place : places) {
+      Ruling ruling =
+          outer == null
+              ? new LastResort(state, allowed, new PresentLoad(state, cluster, place)).choose()
+              : Ruling.without(LoadRule.LAST_RESORT, outer.onLoop(place));
+      if (!ruling.chosen().isEmpty()) {
+        return ruling;
+      }
+      first = first.hasCause() ? first : ruling;
+    }
+    return first;
   }
 
-  View<NodeId> view() {
-    View<NodeId> view = allowed.cluster().overloadView();
-    Past past = view.past();
-    return new View<>(
-        state.self,
-        view.nowMillis(),
-        view.nodes().stream()
-            .map(node -> node.id().equals(state.self) ? node.trusted() : node)
-            .toList(),
-        view.segments(),
-        new Past(
-            past.overSinceMillis(),
-            past.windowSegments(),
-            past.windowBytes(),
-            Past.NONE.latencyRise()));
+  private Ruling choose() {
+    OverloadRule<NodeId> rule = new OverloadRule<NodeId>(state.policy, List.of()).within(this);
+    OverloadRisk risk = rule.risks(load.ownCapacity(), load.ofNode(state.self)).getFirst();
+    if (risk.utilisation() <= risk.threshold()) {
+      return Ruling.without(LoadRule.LAST_RESORT, null);
+    }
+    Decision<NodeId> decision = rule.decide(load.view(), load);
+    Ruling ruling =
+        decision.moves().isEmpty()
+            ? Ruling.without(LoadRule.LAST_RESORT, hold(decision).onLoop(load.loop()))
+            : Ruling.of(LoadRule.LAST_RESORT, decision, reason(risk), risk.resource());
+    return ruling.judgedBy(segment -> rule.explain(load.view(), load, segment));
+  }
+
+  private Hold hold(Decision<NodeId> empty) {
+    return load.isUnmovable() ? Obstacle.UNMOVABLE.hold() : Hold.ofOverload(empty);
+  }
+
+  private Reason reason(OverloadRisk risk) {
+    return load.isOfLoop()
+        ? new Reason(
+            Reason.Kind.LOAD,
+            "Event loop %d on node %s is at %s, over the %s threshold."
+                .formatted(
+                    load.loop(),
+                    state.self,
+                    Reason.percent(risk.utilisation()),
+                    Reason.percent(risk.threshold())))
+        : Reason.of(state.self, risk);
   }
 
   @Override
@@ -68,56 +88,20 @@ record LastResort(BalancerState state, MoveConstraints allowed)
   @Override
   public @Nullable Verdict against(Move<NodeId> move) {
     ProjectedCluster cluster = allowed.cluster();
-    if (move instanceof MoveCopy) {
+    boolean copy = move instanceof MoveCopy;
+    if (copy && !load.isOfLoop()) {
       return Verdict.DEFERRED;
     }
     if (!cluster.isHealthy(move.to())) {
       return Verdict.TARGET_DISTRUSTED;
     }
+    if (copy && !cluster.isHealthy(state.self)) {
+      return Verdict.SELF_STANDS_STILL;
+    }
     if (allowed.isAboutAsBusy(move.to())) {
       return Verdict.TARGET_TOO_BUSY;
     }
-    double after =
-        load(move.to())
-            .plus(role(move.segment()))
-            .rateUtilisation(state.balanced(cluster.report(move.to()).capacity()));
-    return after > state.policy.nodeThreshold()
-        ? Verdict.TARGET_OVERFILLED
-        : allowed.againstEffects(move);
-  }
-
-  @Override
-  public Outlook ofNode(NodeId node) {
-    return Outlook.of(load(node));
-  }
-
-  private ResourceVector load(NodeId node) {
-    ResourceVector load = LoadView.vector(allowed.cluster().report(node).movable(), 0);
-    return load.with(Resource.CPU, load.cpu() + state.calm.backgroundCores(node));
-  }
-
-  @Override
-  public Outlook ofMove(int segment, boolean roleOnly) {
-    return roleOnly ? Outlook.of(role(segment)) : Outlook.ZERO;
-  }
-
-  private ResourceVector role(int segment) {
-    SegmentUse use = allowed.cluster().segmentLoad(segment).recent();
-    return LoadView.vector(use.here(), 0).minus(LoadView.vector(use.asBackup(), 0));
-  }
-
-  @Override
-  public boolean isMoving(int segment) {
-    return allowed.cluster().isMoving(segment) && !allowed.cluster().isOnlyFilling(segment);
-  }
-
-  @Override
-  public double queuedBytes() {
-    return allowed.cluster().queuedBytes();
-  }
-
-  @Override
-  public Outlook inTransit() {
-    return Outlook.ZERO;
+    Verdict full = load.againstTarget(move);
+    return full == null ? allowed.againstEffects(move) : full;
   }
 }

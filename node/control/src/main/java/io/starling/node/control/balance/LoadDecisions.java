@@ -45,8 +45,6 @@ final class LoadDecisions {
 
   private static final double FALLEN = 0.6;
 
-  static final Decision<NodeId> NOT_OVER = none(/* over= */ false, Standstill.NOT_OVER);
-
   private final BalancerState state;
   private final OutlookTracker own;
   private final SurgeRelief surge;
@@ -221,7 +219,7 @@ final class LoadDecisions {
         COPY_WAIT_SECONDS_MAX, COPY_WAIT * state.rule.overload().transferSeconds(bytes));
   }
 
-  private static Decision<NodeId> none(boolean over, Standstill why) {
+  static Decision<NodeId> none(boolean over, Standstill why) {
     return new Decision<>(over, /* early= */ false, why, List.of(), List.of());
   }
 

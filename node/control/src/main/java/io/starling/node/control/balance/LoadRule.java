@@ -8,7 +8,6 @@ enum LoadRule {
   SURGE(Priority.SATURATION),
   OVERLOAD(Priority.OVERLOAD),
   LAST_RESORT(Priority.OVERLOAD),
-  LOOP(Priority.OVERLOAD),
   SHED(Priority.SHED);
 
   final Priority priority;

@@ -73,8 +73,7 @@ final class MovePlanner {
     Hold patience = Hold.first(stale, filled, stall.untilLastResort(nowNanos));
     ask(plan, allowed -> surge.choose(allowed, after(plan, stale)));
     ask(plan, allowed -> load.relieve(allowed, after(plan, stale, roles, settling), filled));
-    ask(plan, allowed -> new LastResort(state, allowed).choose(after(plan, patience)));
-    ask(plan, allowed -> LoopRelief.choose(state, allowed, after(plan, patience)));
+    ask(plan, allowed -> LastResort.choose(state, allowed, after(plan, patience)));
     plan.offer(spreading.fillCandidates());
 
     Hold filling = spreading.whileFilling(nowNanos);

@@ -56,7 +56,9 @@ public final class Preview {
     List<Explanation<NodeId>> scored =
         plan.ranked().stream().map(Candidate::score).filter(Objects::nonNull).toList();
     Decision<NodeId> last =
-        Objects.requireNonNullElse(plan.load().decision(), LoadDecisions.NOT_OVER);
+        Objects.requireNonNullElse(
+            plan.load().decision(),
+            LoadDecisions.none(/* over= */ false, Decision.Standstill.NOT_OVER));
     return scored.isEmpty()
         ? last
         : new Decision<>(
