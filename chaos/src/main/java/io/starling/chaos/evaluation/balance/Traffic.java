@@ -131,7 +131,9 @@ final class Traffic {
       if (from.primary().equals(primary.id)
           && !(to.primary().equals(primary.id) && to.members().equals(from.members()))
           && outbound.stream().noneMatch(trip -> trip.from.segment() == segment)) {
-        outbound.add(new Trip(from, request));
+        Trip trip = new Trip(from, request);
+        trip.relieves = cluster.node(trip.source()).isSaturated();
+        outbound.add(trip);
       }
     });
   }
@@ -213,14 +215,15 @@ final class Traffic {
       of(target).reservedBytes += trip.request.bytes();
       of(target).inbound.add(trip);
     }
-    boolean relief = cluster.node(trip.from.primary()).isSaturated();
+    boolean relief = trip.relieves || cluster.node(trip.source()).isSaturated();
     ledger.begun(trip, second, relief ? RELIEF_STAY_SECONDS : policy.freeze().toSeconds());
   }
 
   private void arrive(Trip trip, int second, Listener listener) {
     end(trip);
-    ledger.arrivedAtSecond.put(trip.from.segment(), second);
+    ledger.moved.add(trip.from.segment());
     if (trip.balances()) {
+      ledger.balancedAtSecond.put(trip.from.segment(), second);
       for (NodeId target : trip.targets) {
         of(target).lastSource = trip.from.primary();
         of(target).settlesUntilSecond = second + (int) SETTINGS.settle().toSeconds();
@@ -255,16 +258,19 @@ final class Traffic {
     int movedWithinFreeze;
     int movedAgain;
     int lastSecond = -1;
-    private final TreeMap<Integer, Integer> arrivedAtSecond = new TreeMap<>();
+    private final TreeSet<Integer> moved = new TreeSet<>();
+
+    /** When each segment last arrived after a move for load. A fill has no cooldown (I7). */
+    private final TreeMap<Integer, Integer> balancedAtSecond = new TreeMap<>();
 
     private void begun(Trip trip, int second, long freezeSeconds) {
       lastSecond = second;
       bytes += (double) trip.bytes();
       roles += trip.targets.isEmpty() ? 1 : 0;
       copies += trip.targets.size();
-      Integer previous = arrivedAtSecond.get(trip.from.segment());
-      if (previous != null) {
-        movedAgain++;
+      movedAgain += moved.contains(trip.from.segment()) ? 1 : 0;
+      Integer previous = balancedAtSecond.get(trip.from.segment());
+      if (previous != null && trip.balances()) {
         movedWithinFreeze += second - previous < freezeSeconds ? 1 : 0;
       }
     }

@@ -22,6 +22,9 @@ final class Trip {
   int offeredAtSecond;
   boolean granted;
 
+  /** Whether its source was saturated when it was requested. */
+  boolean relieves;
+
   /** When its data starts to flow, after the earlier copies of the same primary. */
   double sendsFromSecond;
 
@@ -53,17 +56,18 @@ final class Trip {
     return new MoveView(from, request, targets, granted, offers, "");
   }
 
+  /** The node that loses the role or the copy. */
+  NodeId source() {
+    return from.members().stream()
+        .filter(node -> !targets.isEmpty() && !request.placement().members().contains(node))
+        .findFirst()
+        .orElse(from.primary());
+  }
+
   MoveStatus status() {
-    NodeId source =
-        targets.isEmpty()
-            ? from.primary()
-            : from.members().stream()
-                .filter(node -> !request.placement().members().contains(node))
-                .findFirst()
-                .orElse(from.primary());
     return new MoveStatus(
         from.segment(),
-        source,
+        source(),
         targets.isEmpty() ? request.placement().primary() : targets.getFirst(),
         request.kind() == MoveKind.DRAIN ? MoveCause.DRAIN : MoveCause.BALANCE,
         granted ? MovePhase.LOADING : MovePhase.OFFERED,
