@@ -345,6 +345,10 @@ final class SurgeRelief {
     // Any move takes this node below the first of the two.
     double ownMax = single ? 0.999 * own : 0;
     double peerMax = (single ? LAST_TARGET_MAX : TARGET_MAX) * own;
+    if (single && isJustOver(own)) {
+      // No other rule acts on such a forecast, so any room below the threshold must do.
+      peerMax = Math.max(peerMax, state.policy.nodeThreshold());
+    }
     for (NodeView<NodeId> node : view.smoothed().nodes()) {
       boolean busy = isStillOverloaded(cluster.report(node.id()));
       view.add(
