@@ -241,7 +241,7 @@ final class LoadDecisions {
       if (Resource.RATES.contains(choice.resource())) {
         own.setHasShed(true);
         if (evensOut) {
-          relapses.attempted(nowMillis);
+          relapses.attempted(state.history.past().overSinceMillis(), nowMillis);
         }
         if (!decision.early() && choice.rule().priority != Priority.SATURATION) {
           causes.put(move.segment(), choice.resource());

@@ -16,14 +16,21 @@ final class Relapses {
   private final Duration patience;
   private double count;
   private long lastMillis;
+  private long lastImbalanceMillis;
 
   Relapses(Duration patience) {
     this.patience = patience;
   }
 
-  /** Moves within the patience of an earlier attempt belong to it. */
-  void attempted(long nowMillis) {
-    if (count == 0 || Math.abs(nowMillis - lastMillis) > patience.toMillis()) {
+  /**
+   * Moves within the patience of an earlier attempt belong to it, as do all against one imbalance.
+   *
+   * @param imbalanceMillis since when the node has been busier than the others
+   */
+  void attempted(long imbalanceMillis, long nowMillis) {
+    boolean again = imbalanceMillis != lastImbalanceMillis;
+    lastImbalanceMillis = imbalanceMillis;
+    if (count == 0 || (again && Math.abs(nowMillis - lastMillis) > patience.toMillis())) {
       count = Math.min(COUNT_MAX, count(nowMillis) + 1);
       lastMillis = nowMillis;
     }
