@@ -57,10 +57,9 @@ final class StallMonitor {
     logged = "";
   }
 
-  /** Under bursty or noisy load, an overload is first given more time to pass. */
+  /** Under bursty load, an overload is first given more time to pass. */
   @Nullable Hold untilLastResort(long nowNanos) {
-    Duration patience =
-        state.outlook.isBursty() || state.outlook.isBackedOff() ? LoadDecisions.BURST : PATIENCE;
+    Duration patience = state.outlook.isBursty() ? LoadDecisions.BURST : PATIENCE;
     return overloaded
         ? Obstacle.PATIENCE.lasting(patience.toNanos() - (nowNanos - attemptedNanos))
         : Obstacle.PATIENCE.hold();

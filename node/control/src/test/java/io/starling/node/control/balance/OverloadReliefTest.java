@@ -224,7 +224,7 @@ class OverloadReliefTest extends BalancerFixture {
     }
     load(1, 0.9);
     assertTrue(balancer.outlook().isBackedOff());
-    assertRelievedWithin(32);
+    assertRelievedWithin(12);
   }
 
   @Test
