@@ -35,7 +35,6 @@ public final class LoadedCluster {
   /** Of the bandwidth: copies give way to clients, but come to an end. */
   private static final double BANDWIDTH_SHARE_MIN = 0.05;
 
-  private static final int SETTLING_SECONDS = 7200;
   private static final int PERIOD_SECONDS = 300;
   private static final int DAY_SECONDS = 86_400;
 
@@ -135,16 +134,16 @@ public final class LoadedCluster {
       }
       segment.setSteadyLoad(sum * PERIOD_SECONDS / DAY_SECONDS);
     }
-    new BalanceRun(cluster, policy, ages, conduct(List.of()), seed)
-        .run(from - SETTLING_SECONDS, from, second -> {});
+    StartingPlacement.level(cluster);
   }
 
   private void step(Workload workload, Traffic traffic, int second) {
     if (second % 60 == 0 && !workload.horizons().isEmpty()) {
       workload.begin(second);
-      cluster
-          .segments()
-          .forEach(segment -> segment.takeForecast(workload.forecast(segment.number)));
+      for (ModelSegment segment : cluster.segments()) {
+        double lastMinute = workload.cores(segment.number, second - 30);
+        segment.takeForecast(workload.forecast(segment.number), lastMinute);
+      }
     }
     double[] asked = new double[cluster.nodes().size()];
     Arrays.setAll(asked, node -> traffic.copyCores(cluster.nodes().get(node).id, second));

@@ -38,6 +38,7 @@ final class ModelSegment {
   double minuteCores;
 
   SegmentForecast forecast = SegmentForecast.NONE;
+  private SegmentForecast ofMinute = SegmentForecast.NONE;
 
   /** The first member is the primary. */
   ModelSegment(
@@ -61,10 +62,18 @@ final class ModelSegment {
     latestCores = cores;
     recentCores += (cores - recentCores) * (seconds / RECENT_SECONDS);
     minuteCores += (cores - minuteCores) * seconds / MINUTE_SECONDS;
+    // A real node does this by its counts of commands, which the model lacks.
+    forecast = ofMinute.at(recentCores);
   }
 
   void takeForecast(List<Prediction> cores) {
-    forecast = new SegmentForecast(cores, use(1, /* primary= */ true));
+    takeForecast(cores, Double.POSITIVE_INFINITY);
+  }
+
+  /** See {@link SegmentForecast#baseline}. */
+  void takeForecast(List<Prediction> cores, double baseline) {
+    ofMinute = new SegmentForecast(cores, use(1, /* primary= */ true), 1, List.of(), baseline);
+    forecast = ofMinute;
   }
 
   /** The forecast at the last horizon. */

@@ -51,7 +51,7 @@ public record SegmentForecast(
    *
    * @param commands the present level, in the unit of the predictions
    */
-  SegmentForecast at(double commands) {
+  public SegmentForecast at(double commands) {
     double risen = commands - baseline;
     return risen > 0
         ? new SegmentForecast(
