@@ -137,7 +137,11 @@ final class LoadDecisions {
   }
 
   private OverloadRule<NodeId> overloadRule(ProjectedCluster cluster) {
-    return surge.ownsForecast(cluster) ? state.rule.presentOverload() : state.rule.overload();
+    // A forecast of noise would only cause copies. A surge in it is still spread.
+    boolean noise = own.isBackedOff() && !own.beginsEventWithin(Duration.ofDays(1));
+    return noise || surge.ownsForecast(cluster)
+        ? state.rule.presentOverload()
+        : state.rule.overload();
   }
 
   /**
