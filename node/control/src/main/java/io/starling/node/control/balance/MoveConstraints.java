@@ -18,7 +18,7 @@ record MoveConstraints(
     ProjectedCluster cluster,
     SegmentMemory memory,
     CapacityDecisions capacity,
-    NearPrimaries near,
+    SpreadDecisions spreading,
     boolean copiesWait,
     boolean relieves)
     implements MoveFilter<NodeId> {
@@ -30,6 +30,10 @@ record MoveConstraints(
     if (cluster.isMoving(move.segment())) {
       return Verdict.ALREADY_MOVING;
     }
+    // Its fill evens it out, and gives it roles only as it warms up.
+    if (!relieves && spreading.isBeingFilled(move.to())) {
+      return Verdict.TARGET_BUSY;
+    }
     if (isAboutAsBusy(move.to())) {
       return Verdict.TARGET_TOO_BUSY;
     }
@@ -40,12 +44,13 @@ record MoveConstraints(
 
   @Override
   public double addedWriteMillis(Move<NodeId> move) {
-    return near.addedWriteMillis(move, cluster);
+    return spreading.near.addedWriteMillis(move, cluster);
   }
 
   /** The constraints of moves that only even out load. */
   MoveConstraints forBalance() {
-    return new MoveConstraints(cluster, memory, capacity, near, copiesWait, /* relieves= */ false);
+    return new MoveConstraints(
+        cluster, memory, capacity, spreading, copiesWait, /* relieves= */ false);
   }
 
   /**
@@ -71,7 +76,7 @@ record MoveConstraints(
     if (move instanceof MoveCopy && memory.isIgnored(move.segment())) {
       return Verdict.REQUEST_IGNORED;
     }
-    if (near.forbids(move, cluster, relieves)) {
+    if (spreading.near.forbids(move, cluster, relieves)) {
       return Verdict.TARGET_FAR;
     }
     if (cluster.loops().fillsLoop(move)) {

@@ -76,7 +76,7 @@ final class MovePlanner {
     ask(plan, allowed -> LastResort.choose(state, allowed, after(plan, patience)));
     plan.offer(spreading.fillCandidates());
 
-    Hold filling = spreading.whileFilling(nowNanos);
+    Hold filling = spreading.whileFillEvensOut(nowNanos);
     Hold relieved = reliefs.afterAnyRelief(cluster.reported.nowMillis);
     ask(plan, allowed -> load.shed(allowed, after(plan, stale, filled, filling, roles, relieved)));
     return plan;
@@ -118,7 +118,7 @@ final class MovePlanner {
 
   private MoveConstraints constraints(ProjectedCluster cluster) {
     return new MoveConstraints(
-        cluster, state.memory, capacity, spreading.near, surge.isBeginning(), /* relieves= */ true);
+        cluster, state.memory, capacity, spreading, surge.isBeginning(), /* relieves= */ true);
   }
 
   private void start(MovePlan plan, long nowNanos, long nowMillis) {

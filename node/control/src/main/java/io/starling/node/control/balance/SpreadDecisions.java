@@ -28,6 +28,10 @@ final class SpreadDecisions {
   private SortedMap<Integer, NodeId> nearer = new TreeMap<>();
 
   private boolean hasSteps;
+
+  /** Whether the latest fill takes less from the other nodes than the tolerated imbalance. */
+  private boolean isSmallFill;
+
   private @Nullable Long filledAtNanos;
   private @Nullable Long selfFilledAtNanos;
 
@@ -57,6 +61,9 @@ final class SpreadDecisions {
                 : segment -> state.memory.refusedFill(segment, reported.nowMillis),
             reported.nowNanos);
     hasSteps = !steps.isEmpty();
+    if (spreading.fillingCount() > 0) {
+      isSmallFill = spreading.fillingCount() < state.policy.band() * cluster.input().peers().size();
+    }
     if (hasSteps) {
       filledAtNanos = reported.nowNanos;
       selfFilledAtNanos = spreading.isFilling(state.self) ? filledAtNanos : selfFilledAtNanos;
@@ -168,13 +175,21 @@ final class SpreadDecisions {
             nowMillis));
   }
 
+  boolean isBeingFilled(NodeId node) {
+    return spreading.isFilling(node);
+  }
+
   /** Whether a node is being filled, or was so recently that load reports do not show it yet. */
   boolean isFilling(long nowNanos) {
     return whileFilling(nowNanos) != null;
   }
 
-  /** A hold for that time. */
-  @Nullable Hold whileFilling(long nowNanos) {
+  /** A hold of the shed rule for that time, if the fill may remove an imbalance. */
+  @Nullable Hold whileFillEvensOut(long nowNanos) {
+    return isSmallFill ? null : whileFilling(nowNanos);
+  }
+
+  private @Nullable Hold whileFilling(long nowNanos) {
     return spreading.waits()
         ? Obstacle.FILLING.hold()
         : untilReported(Obstacle.FILLING, filledAtNanos, nowNanos);

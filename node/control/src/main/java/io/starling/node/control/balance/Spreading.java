@@ -364,6 +364,10 @@ final class Spreading {
     return !hasTooFewNodes(around) && counts.membersMin() < replicas;
   }
 
+  int fillingCount() {
+    return underfilled.count();
+  }
+
   boolean isFilling(NodeId node) {
     return underfilled.isFilling(node);
   }

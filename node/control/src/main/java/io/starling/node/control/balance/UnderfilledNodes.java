@@ -139,6 +139,10 @@ final class UnderfilledNodes {
     return !filling.isEmpty();
   }
 
+  int count() {
+    return filling.size();
+  }
+
   boolean isFilling(NodeId node) {
     return filling.containsKey(node);
   }
