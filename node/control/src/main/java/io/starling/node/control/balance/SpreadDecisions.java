@@ -29,7 +29,10 @@ final class SpreadDecisions {
 
   private boolean hasSteps;
 
-  /** Whether the latest fill takes less from the other nodes than the tolerated imbalance. */
+  /** When each node was last being filled, for as long as its reports may lack that load. */
+  private final TreeMap<NodeId, Long> fillingAtNanos = new TreeMap<>();
+
+  /** Whether those nodes take less from the others than the tolerated imbalance. */
   private boolean isSmallFill;
 
   private @Nullable Long filledAtNanos;
@@ -61,9 +64,7 @@ final class SpreadDecisions {
                 : segment -> state.memory.refusedFill(segment, reported.nowMillis),
             reported.nowNanos);
     hasSteps = !steps.isEmpty();
-    if (spreading.fillingCount() > 0) {
-      isSmallFill = spreading.fillingCount() < state.policy.band() * cluster.input().peers().size();
-    }
+    observeFilled(cluster);
     if (hasSteps) {
       filledAtNanos = reported.nowNanos;
       selfFilledAtNanos = spreading.isFilling(state.self) ? filledAtNanos : selfFilledAtNanos;
@@ -93,6 +94,22 @@ final class SpreadDecisions {
                             sharedZone(step.from(), cluster.input()),
                             null)))
                 .orElse(List.of());
+  }
+
+  private void observeFilled(ProjectedCluster cluster) {
+    long nowNanos = cluster.reported.nowNanos;
+    fillingAtNanos.values().removeIf(at -> nowNanos - at >= UnreportedMoves.REPORT_DELAY.toNanos());
+    double filled = 0;
+    double all = 0;
+    for (Peer peer : cluster.input().peers()) {
+      if (spreading.isFilling(peer.id())) {
+        fillingAtNanos.put(peer.id(), nowNanos);
+      }
+      double size = Spreading.Strength.size(cluster.reported.report(peer.id()));
+      all += size;
+      filled += isBeingFilled(peer.id()) ? size : 0;
+    }
+    isSmallFill = filled > 0 && filled < state.policy.band() * all;
   }
 
   private List<Candidate> fills(
@@ -176,7 +193,7 @@ final class SpreadDecisions {
   }
 
   boolean isBeingFilled(NodeId node) {
-    return spreading.isFilling(node);
+    return fillingAtNanos.containsKey(node);
   }
 
   /** Whether a node is being filled, or was so recently that load reports do not show it yet. */

@@ -364,10 +364,6 @@ final class Spreading {
     return !hasTooFewNodes(around) && counts.membersMin() < replicas;
   }
 
-  int fillingCount() {
-    return underfilled.count();
-  }
-
   boolean isFilling(NodeId node) {
     return underfilled.isFilling(node);
   }

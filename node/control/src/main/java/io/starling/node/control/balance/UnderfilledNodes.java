@@ -139,10 +139,6 @@ final class UnderfilledNodes {
     return !filling.isEmpty();
   }
 
-  int count() {
-    return filling.size();
-  }
-
   boolean isFilling(NodeId node) {
     return filling.containsKey(node);
   }
