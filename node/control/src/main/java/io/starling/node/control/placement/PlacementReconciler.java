@@ -227,13 +227,16 @@ public final class PlacementReconciler {
     if (now.leavers.equals(now.leaversAtAnyCost)) {
       return;
     }
-    desired(now.present, now.leaversAtAnyCost, now)
-        .forEach((segment, without) ->
-            desired.merge(
-                segment,
-                without,
-                (planned, _) ->
-                    guard.keepsZones(without.members(), planned.members()) ? planned : without));
+    SortedMap<Integer, Placement<NodeId>> needed = desired(now.present, now.leaversAtAnyCost, now);
+    // A segment of which no member may lead has no such placement, and is judged by its members.
+    now.present.forEach((segment, members) -> {
+      Placement<NodeId> without = needed.get(segment);
+      List<NodeId> before = without == null ? members : without.members();
+      desired.compute(
+          segment,
+          (_, planned) ->
+              planned != null && guard.keepsZones(before, planned.members()) ? planned : without);
+    });
   }
 
   private boolean leads(int segment) {

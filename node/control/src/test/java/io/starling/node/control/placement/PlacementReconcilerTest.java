@@ -200,6 +200,23 @@ class PlacementReconcilerTest {
     aim.values().forEach(p -> assertEquals(List.of(id(1), id(2), id(5)), p.members()));
   }
 
+  @Test
+  void aDegradedNodeKeepsItsZoneAlsoWhenNoOtherMemberMayLead() {
+    join(1, "north");
+    join(2, "south");
+    join(3, "east");
+    join(4, "east");
+    leaves.put(id(2), NodeLifecycle.YIELDS);
+    leaves.put(id(3), NodeLifecycle.YIELDS);
+    allOn(1, 2, 3);
+    run(0);
+    reconciler.leave(NodeLifecycle.AILS);
+    run(2);
+    run(30);
+    assertEquals(
+        List.of(), aim.values().stream().filter(p -> !p.members().contains(id(1))).toList());
+  }
+
   private List<Long> rolesOf(int... numbers) {
     return IntStream.of(numbers)
         .mapToObj(n -> aim.values().stream().filter(to -> to.primary().equals(id(n))).count())
