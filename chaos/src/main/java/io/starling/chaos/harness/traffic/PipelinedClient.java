@@ -41,7 +41,7 @@ public final class PipelinedClient implements AutoCloseable {
   private final ReplyHandler replies = new ReplyHandler();
   private final Set<Address> abandoned = ConcurrentHashMap.newKeySet();
 
-  /** Writes that wait for an earlier write of their key, during one pass over a queue. */
+  /** Writes that wait for a free key in their slot, during one pass over a queue. */
   private final ArrayDeque<Request> held = new ArrayDeque<>();
 
   private Listener listener = (request, nowNanos, failure) -> {};
@@ -214,7 +214,7 @@ public final class PipelinedClient implements AutoCloseable {
         } else if (connection == null) {
           queue.addFirst(request);
           break;
-        } else if (request.write && keys.isBeingWritten(request.key)) {
+        } else if (request.write && !keys.findFreeKey(request)) {
           held.addLast(request);
         } else {
           keys.sending(request);

@@ -2,8 +2,10 @@ package io.starling.chaos.harness.traffic;
 
 /** A read or write of one key, from when it is due until it is answered or fails. */
 final class Request {
-  /** An index of {@link VersionedKeys}. */
-  final int key;
+  /**
+   * An index of {@link VersionedKeys}. A write may change to another of its slot until it is sent.
+   */
+  int key;
 
   final boolean write;
   final long dueNanos;

@@ -3,6 +3,7 @@ package io.starling.chaos.harness.traffic;
 import io.starling.node.bench.Bench;
 import io.starling.storage.id.HashSlot;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
@@ -24,12 +25,17 @@ public final class VersionedKeys {
   /** The version of a value that no client wrote to this key. */
   static final int FOREIGN = -1;
 
+  private static final int NONE = -1;
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
   private static final int NOISE_BYTES = 1 << 20;
 
   private final int valueBytes;
   private final byte[] names;
   private final short[] slots;
+
+  /** The keys of each slot form a ring. */
+  private final int[] nextInSlot;
+
   private final int[] sent;
   private final int[] acknowledged;
 
@@ -56,11 +62,28 @@ public final class VersionedKeys {
       System.arraycopy(name, 0, names, key * NAME_BYTES, NAME_BYTES);
       slots[key] = (short) HashSlot.of(name);
     }
+    nextInSlot = rings(slots);
     sent = new int[all.length];
     acknowledged = new int[all.length];
     beingWritten = new boolean[all.length];
     noise = new byte[NOISE_BYTES + valueBytes];
     random.nextBytes(noise);
+  }
+
+  private static int[] rings(short[] slots) {
+    int[] next = new int[slots.length];
+    int[] first = new int[HashSlot.COUNT];
+    Arrays.fill(first, NONE);
+    for (int key = 0; key < slots.length; key++) {
+      if (first[slots[key]] == NONE) {
+        first[slots[key]] = key;
+        next[key] = key;
+      } else {
+        next[key] = next[first[slots[key]]];
+        next[first[slots[key]]] = key;
+      }
+    }
+    return next;
   }
 
   /** The hash slot of the key with this number in its name. */
@@ -94,8 +117,22 @@ public final class VersionedKeys {
     return valueBytes;
   }
 
-  boolean isBeingWritten(int key) {
-    return beingWritten[key];
+  /**
+   * Gives a write a key of its slot that has no write in flight, its own if possible. Waiting for
+   * its own would make a queue for each key, which overflows long before the nodes are busy.
+   *
+   * @return false if every key of the slot is being written
+   */
+  boolean findFreeKey(Request write) {
+    int key = write.key;
+    while (beingWritten[key]) {
+      key = nextInSlot[key];
+      if (key == write.key) {
+        return false;
+      }
+    }
+    write.key = key;
+    return true;
   }
 
   void putName(int key, ByteBuffer out) {

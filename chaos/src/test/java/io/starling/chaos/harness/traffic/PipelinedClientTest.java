@@ -1,6 +1,7 @@
 package io.starling.chaos.harness.traffic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -106,6 +108,30 @@ class PipelinedClientTest {
     seed.replies = seed::evaluate;
     seed.values.put(FIRST_KEY, delayed.join());
     assertEquals(0, ClosedLoop.countLost(client));
+  }
+
+  @Test
+  void aWriteWaitsForAnotherOnlyIfItsSlotHasNoFreeKey() {
+    int slot = VersionedKeys.slotOfNumber(0);
+    IntStream sameSlot =
+        IntStream.iterate(0, next -> next + 1)
+            .filter(number -> VersionedKeys.slotOfNumber(number) == slot)
+            .limit(3);
+    VersionedKeys keys = new VersionedKeys(IntStream.concat(sameSlot, IntStream.of(1)), 8);
+
+    List<Request> writes = Stream.generate(() -> new Request(1, true, 0)).limit(3).toList();
+    for (Request write : writes) {
+      assertTrue(keys.findFreeKey(write));
+      keys.sending(write);
+    }
+    assertEquals(1, writes.getFirst().key);
+    assertEquals(List.of(0, 1, 2), writes.stream().map(write -> write.key).sorted().toList());
+
+    Request fourth = new Request(0, true, 0);
+    assertFalse(keys.findFreeKey(fourth));
+    keys.answered(writes.getFirst(), VersionedKeys.ABSENT);
+    assertTrue(keys.findFreeKey(fourth));
+    assertEquals(1, fourth.key);
   }
 
   @Test
