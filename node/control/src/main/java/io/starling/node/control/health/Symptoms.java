@@ -9,6 +9,7 @@ import io.starling.node.ping.PingMessage.Ping;
 import io.starling.node.ping.Vitals;
 import io.starling.storage.id.NodeId;
 import java.util.List;
+import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 
 /**
@@ -37,7 +38,9 @@ public record Symptoms(
   private static final double BUSY_CORES = 0.1;
   private static final double BUSY_BYTES = 5e6;
   private static final double BUSIER = 1.5;
+  private static final double AS_BUSY = 0.8;
   private static final double HAS_TIME = 0.5;
+  private static final double AT_LIMIT = 0.85;
 
   public Ailment ailment() {
     // A process that stalls also measures long syncs.
@@ -75,16 +78,27 @@ public record Symptoms(
   }
 
   private boolean answersSlowly() {
-    boolean worksMore =
-        own.cores() >= BUSY_CORES
-            && mostPeers(ping -> own.cores() >= BUSIER * ping.vitals().cores());
     return !busy
-        && !worksMore
+        && !isSlowedByOwnWork()
         && !hasMoreTraffic()
         && mostPeers(ping ->
             ping.othersMillis() != PingMessage.UNKNOWN
                 && ping.yourMillis() >= ROUND_TRIP_MILLIS
                 && ping.yourMillis() >= (long) RATIO * ping.othersMillis());
+  }
+
+  /** In equal quotas it cannot use more than busy peers, though a new process compiles flat out. */
+  private boolean isSlowedByOwnWork() {
+    boolean throttled = peers.lateMillis() >= LATE_MILLIS && usesCpu(share -> share >= AT_LIMIT);
+    double ratio = throttled ? AS_BUSY : BUSIER;
+    return own.cores() >= BUSY_CORES
+        && mostPeers(ping -> own.cores() >= ratio * ping.vitals().cores());
+  }
+
+  /** Tests the share of its CPU capacity that it has reported; false without a report. */
+  private boolean usesCpu(DoublePredicate share) {
+    return statuses.stream()
+        .anyMatch(it -> it.nodeId().equals(self) && share.test(it.report().utilisation().cpu()));
   }
 
   /** Two primaries find it late, although it has time and its disk is quick. */
@@ -95,8 +109,7 @@ public record Symptoms(
         && peers.lateMillis() < LATE_MILLIS
         && own.syncMillis() < ROUND_TRIP_MILLIS
         && primariesFindingItLate() >= 2
-        && statuses.stream()
-            .anyMatch(it -> it.nodeId().equals(self) && it.report().utilisation().cpu() < HAS_TIME);
+        && usesCpu(share -> share < HAS_TIME);
   }
 
   long primariesFindingItLate() {

@@ -10,6 +10,7 @@ import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.Stamp;
+import io.starling.gossip.status.Utilisation;
 import io.starling.node.ping.ClockReport;
 import io.starling.node.ping.PeerExperience;
 import io.starling.node.ping.PingMessage.Ping;
@@ -37,6 +38,29 @@ final class AilmentWatchTest {
     assertEquals(Ailment.NONE, answering(100, 1, USUAL, /* saturated= */ true).ailment());
     assertEquals(Ailment.NONE, answering(100, 1, new Vitals(0.4f, 1e6f, 5), false).ailment());
     assertEquals(Ailment.NONE, answering(100, 1, new Vitals(0.2f, 9e6f, 5), false).ailment());
+  }
+
+  @Test
+  void aNodeThatUsesUpAQuotaLikeThatOfItsPeersIsNotShortOfProcessorTime() {
+    assertEquals(Ailment.NONE, slowWithin(0.2f, 0.19f, /* lateMillis= */ 50));
+    assertEquals(Ailment.PROCESSOR, slowWithin(1, 0.19f, /* lateMillis= */ 50));
+    assertEquals(Ailment.PROCESSOR, slowWithin(0.12f, 0.12f, /* lateMillis= */ 50));
+    assertEquals(Ailment.NETWORK, slowWithin(0.2f, 0.19f, /* lateMillis= */ 0));
+  }
+
+  private static Ailment slowWithin(float quota, float cores, int lateMillis) {
+    PeerExperience peers =
+        new PeerExperience(
+            SLOW.peers().pings(), List.of(), lateMillis, ClockReport.AGREED, new TreeMap<>());
+    NodeStatus own =
+        Neighbours.status(
+            SLOW.self(),
+            Stamp.NONE,
+            NodeLifecycle.STAYS,
+            HealthReport.SOUND,
+            new Utilisation(cores / quota, 0, 0, 0));
+    Vitals vitals = new Vitals(cores, USUAL.networkBytes(), USUAL.syncMillis());
+    return new Symptoms(SLOW.self(), vitals, false, false, peers, List.of(own)).ailment();
   }
 
   @Test

@@ -115,12 +115,17 @@ final class Neighbours {
 
   /** What a node tells that says nothing but how it is. */
   static NodeStatus status(NodeId node, Stamp stamp, NodeLifecycle leave, HealthReport health) {
+    return status(node, stamp, leave, health, Utilisation.IDLE);
+  }
+
+  static NodeStatus status(
+      NodeId node, Stamp stamp, NodeLifecycle leave, HealthReport health, Utilisation used) {
     return new NodeStatus(
         node,
         stamp,
         new NodeReport(
             new Endpoints("host", 1, 2, 3, 4, "zone"),
-            Utilisation.IDLE,
+            used,
             0,
             Holdings.NONE,
             leave,
