@@ -81,12 +81,13 @@ class GrowthTest {
 
   /** The other sources hear of the queue by heartbeats, and of the newcomer's in its grants. */
   @ParameterizedTest
-  @CsvSource({"-1, 12, 0, 1000", "0, 24, 9000, 20000", "3, 24, 3500, 20000"})
+  @CsvSource({"-1, 12, 0, 1000", "0, 24, 17000, 24000", "3, 24, 3500, 20000"})
   void aJoinYieldsToAQueueAtAnyOfItsNodesAndStillEnds(
       int queueAt, int copies, int millisMin, int millisMax) {
     long millis = join(queueAt, copies).toMillis();
 
-    // Each of three sources makes eight copies. A member's queue holds each for 1.5 s.
+    // Each of three sources makes eight copies. A member's queue holds them for 8, 4, 2 and then
+    // 1 to 1.5 s.
     assertTrue(millis >= millisMin && millis <= millisMax, "it took " + millis + " ms");
     assertEquals(List.of(), failures);
   }

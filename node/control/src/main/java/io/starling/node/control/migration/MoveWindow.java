@@ -15,14 +15,12 @@ import java.util.TreeMap;
  *   <li>Without clients there is no limit.
  *   <li>With clients, one move runs at a time. That doubles with each second in which nobody waits,
  *       and no node that the moves involve is over its threshold.
- *   <li>While requests queue at a node that a move involves, it starts only after a pause.
+ *   <li>While requests queue at a node that a move involves, it starts only after a {@link
+ *       StartPause}.
  *   <li>A minimum rate overrides both.
  * </ul>
  */
 final class MoveWindow {
-  /** From one start to the next while clients wait, so that the work still ends. */
-  static final Duration PAUSE = Duration.ofSeconds(1);
-
   private static final Duration DOUBLING = Duration.ofSeconds(1);
   private static final int DOUBLINGS_MAX = 10;
 
@@ -36,7 +34,7 @@ final class MoveWindow {
   private final TreeMap<NodeId, Long> toldAtNanos = new TreeMap<>();
 
   /** Each kind has its own pause, so that a long fill starves no drain and no order. */
-  private final Map<MoveKind, Long> pausedUntilNanos = new EnumMap<>(MoveKind.class);
+  private final Map<MoveKind, StartPause> pauses = new EnumMap<>(MoveKind.class);
 
   private double bytesPerSecondMin;
   private boolean active;
@@ -65,7 +63,7 @@ final class MoveWindow {
    */
   void observe(List<NodeId> involved, long nowNanos) {
     toldAtNanos.values().removeIf(told -> nowNanos - told >= TOLD_FOR.toNanos());
-    pausedUntilNanos.values().removeIf(until -> nowNanos - until >= 0);
+    pauses.values().removeIf(pause -> pause.isForgotten(nowNanos));
     if (!active) {
       owedFromNanos = nowNanos;
     }
@@ -76,7 +74,9 @@ final class MoveWindow {
       calmSinceNanos = nowNanos;
     }
     narrowed = waiting || (narrowed && active && nowNanos - calmSinceNanos < DOUBLING.toNanos());
-    active = !involved.isEmpty() || !pausedUntilNanos.isEmpty();
+    active =
+        !involved.isEmpty()
+            || pauses.values().stream().anyMatch(each -> each.hasJustBegun(nowNanos));
   }
 
   /**
@@ -90,13 +90,23 @@ final class MoveWindow {
     }
     long doublings = (nowNanos - calmSinceNanos) / DOUBLING.toNanos();
     return running < 1 << Math.min(DOUBLINGS_MAX, doublings)
-        && (move.urgent()
-            || !pausedUntilNanos.containsKey(move.request().kind())
-            || (!move.late() && !waitAtAny(move.involved())));
+        && (move.urgent() || !isPaused(move, nowNanos));
+  }
+
+  private boolean isPaused(QueuedMove move, long nowNanos) {
+    StartPause pause = pauses.get(move.request().kind());
+    return pause != null
+        && !pause.isOver(nowNanos)
+        && (waitAtAny(move.involved()) || (move.late() && pause.hasJustBegun(nowNanos)));
   }
 
   void started(QueuedMove move, long nowNanos) {
-    pausedUntilNanos.put(move.request().kind(), nowNanos + PAUSE.toNanos());
+    pauses.compute(
+        move.request().kind(),
+        (kind, last) ->
+            last == null
+                ? StartPause.first(kind, nowNanos)
+                : last.next(kind, queueOf(move), nowNanos));
     if (bytesPerSecondMin > 0) {
       long owed = Math.clamp(nowNanos - owedFromNanos, 0, OWED_MAX.toNanos());
       double seconds = move.work() / Math.max(1e3, bytesPerSecondMin);
@@ -107,6 +117,13 @@ final class MoveWindow {
   /** Whether clients keep the window at one move. */
   boolean isNarrowed() {
     return narrowed;
+  }
+
+  private StartPause.Queue queueOf(QueuedMove move) {
+    if (waitAtAny(move.targets())) {
+      return StartPause.Queue.AT_TARGET;
+    }
+    return waitAtAny(move.involved()) ? StartPause.Queue.AT_MEMBER : StartPause.Queue.NOWHERE;
   }
 
   private boolean waitAtAny(List<NodeId> nodes) {

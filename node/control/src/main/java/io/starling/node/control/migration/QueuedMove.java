@@ -43,6 +43,12 @@ record QueuedMove(
     return request.placement().members().stream().filter(node -> !from.hasMember(node)).toList();
   }
 
+  /** The nodes that get a copy, or else the member that gets the role. */
+  List<NodeId> targets() {
+    List<NodeId> newcomers = newcomers();
+    return newcomers.isEmpty() ? List.of(request.placement().primary()) : newcomers;
+  }
+
   /** The present members and the targets. */
   List<NodeId> involved() {
     return Stream.concat(from.members().stream(), newcomers().stream()).toList();

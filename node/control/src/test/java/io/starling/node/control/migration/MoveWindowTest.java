@@ -17,6 +17,7 @@ import io.starling.node.replication.protocol.TargetConfiguration.Haste;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -81,6 +82,17 @@ class MoveWindowTest {
     var _ = mover.adopted(new Configuration(segment, 2, to.primary(), to.members()), now);
   }
 
+  /** Runs for some seconds, and returns the number of the second of each start. */
+  private List<Integer> secondsOfStarts(int seconds) {
+    List<Integer> starts = new ArrayList<>();
+    for (int second = 0; second < seconds; second++) {
+      int before = offers.size();
+      run(1_000, true);
+      starts.addAll(Collections.nCopies(offers.size() - before, second));
+    }
+    return starts;
+  }
+
   private List<Integer> started() {
     return offers.stream().map(Offer::segment).toList();
   }
@@ -113,14 +125,71 @@ class MoveWindowTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4})
-  void aQueueThatNeverEndsAtAnyInvolvedNodeLeavesOneMoveForEachPause(int node) {
+  @ValueSource(ints = {1, 2, 3})
+  void aQueueThatNeverEndsAtAnyMemberHalvesThePauseDownToASecond(int node) {
     clients.waitingAt.add(id(node));
-    run(30_000, true);
-    assertEquals(30, offers.size());
+    assertEquals(List.of(0, 8, 12, 14, 15, 16, 17, 18, 19), secondsOfStarts(20));
     assertTrue(mover.isYielding());
-    run(300_000, true);
+    run(SEGMENTS * 1_000, true);
     assertEquals(SEGMENTS, offers.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFillStaysSlowWhileItsTargetHasAQueueAndStillEnds(boolean onlyRoles) {
+    if (onlyRoles) {
+      Placement<NodeId> passed = new Placement<>(id(2), ids(1, 2, 3));
+      wants.replaceAll((_, _) -> new MigrationRequest(passed, MoveKind.SPREAD, BYTES));
+    }
+    clients.waitingAt.addAll(ids(1, onlyRoles ? 2 : 4));
+    List<Integer> ends = new ArrayList<>();
+    for (int second = 0; !wants.isEmpty() && second < 5 * SEGMENTS; second++) {
+      run(1_000, false);
+      for (int segment : List.copyOf(wants.keySet())) {
+        if (aims.get(segment).placement().equals(wants.get(segment).placement())) {
+          finish(segment);
+          ends.add(second);
+        }
+      }
+    }
+    assertEquals(List.of(0, 8, 12, 16, 20), ends.subList(0, 5));
+    assertEquals(SEGMENTS, ends.size());
+  }
+
+  @Test
+  void aDrainSpeedsUpEvenIfItsTargetHasAQueue() {
+    clients.waitingAt.add(id(4));
+    wants.replaceAll((_, old) -> new MigrationRequest(old.placement(), MoveKind.DRAIN, BYTES));
+    assertEquals(List.of(0, 8, 12, 14, 15, 16), secondsOfStarts(17));
+  }
+
+  @Test
+  void aMoveThatCausesAQueueIsFollowedByTheNextOnlyWhenThatHasEnded() {
+    for (int move = 1; move <= 10; move++) {
+      clients.waitingAt.clear();
+      run(250, true);
+      assertEquals(move, offers.size());
+      clients.waitingAt.add(id(1));
+      run(7_500, true);
+      assertEquals(move, offers.size());
+    }
+  }
+
+  @Test
+  void thePauseGrowsAgainWithEachMoveThatMeetsNoQueue() {
+    clients.waitingAt.add(id(1));
+    run(20_000, true);
+    clients.waitingAt.clear();
+    run(500, true);
+    clients.waitingAt.add(id(1));
+    assertEquals(List.of(3, 5, 6), secondsOfStarts(7));
+  }
+
+  @Test
+  void aRepairWaitsOnlyASecondForAQueue() {
+    clients.waitingAt.add(id(1));
+    wants.replaceAll((_, old) -> new MigrationRequest(old.placement(), MoveKind.FILL, BYTES));
+    assertEquals(List.of(0, 1, 2, 3), secondsOfStarts(4));
   }
 
   @Test
@@ -271,7 +340,7 @@ class MoveWindowTest {
   @Test
   void movesThatAreAlwaysDeclinedLeaveTurnsForTheOthers() {
     clients.waitingAt.add(id(1));
-    for (int round = 0; round < 40; round++) {
+    for (int round = 0; round < 84; round++) {
       run(250, false);
       for (Offer offer : List.copyOf(open.values())) {
         open.remove(offer.segment());
