@@ -234,6 +234,8 @@ choose_jvm_options() {
       # A request passes some dozen methods, and the optimising compiler would compile each again into all that call it:
       # for minutes after a start, where processors are few. So it calls what is large, or compiled already.
       options="$options -XX:FreqInlineSize=120 -XX:InlineSmallCode=500"
+      # A method that waits in the compiler's queue would also have its loops compiled, for calls that have long returned.
+      options="$options -XX:Tier4BackEdgeThreshold=10000000"
       # It leaves out the control plane and the loops' timers. They would be compiled in bursts of up to a second for many
       # minutes, each taking half of a small CPU quota from the requests. The quick compiler takes over at a node limit.
       options="$options -XX:CompileCommand=quiet"
