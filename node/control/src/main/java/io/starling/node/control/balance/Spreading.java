@@ -139,6 +139,23 @@ final class Spreading {
       ReportedCluster loads,
       IntFunction<List<NodeId>> refusedBy,
       long nowNanos) {
+    SortedMap<Integer, Placement<NodeId>> steps = findSteps(around, loads, refusedBy, nowNanos);
+    TreeMap<NodeId, Integer> roles = new TreeMap<>();
+    steps.forEach((segment, to) -> {
+      Configuration from = Objects.requireNonNull(around.configurations().get(segment));
+      if (!to.primary().equals(from.primary())) {
+        roles.merge(to.primary(), 1, Integer::sum);
+      }
+    });
+    warmUp.planned(roles);
+    return steps;
+  }
+
+  private SortedMap<Integer, Placement<NodeId>> findSteps(
+      BalancerInput around,
+      ReportedCluster loads,
+      IntFunction<List<NodeId>> refusedBy,
+      long nowNanos) {
     far.stream().filter(node -> !loads.far.contains(node)).forEach(underfilled::wasFar);
     far = loads.far;
     toFill = nodesToFill(around, loads, nowNanos);

@@ -1,11 +1,14 @@
 package io.starling.node.control.balance;
 
+import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.migration.Clients;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How many primary roles a node may be filled with. A new process answers slowly, because its code
@@ -15,7 +18,8 @@ import java.util.List;
  * <pre>
  * COLD    -> WARMING: it has been there for a while, has ended its scratch load, and holds some
  *                     copies
- * WARMING -> WARM:    the time has passed, not counting that in which it was saturated
+ * WARMING -> WARM:    the time has passed, not counting that in which it was full, or the
+ *                     roles were slow to arrive
  * any     -> COLD:    it has started again, or ails
  * </pre>
  *
@@ -33,12 +37,26 @@ final class WarmUp {
   /** A node that gets no copies, because it is full, may still lead those that it has. */
   private static final Duration COLD_MAX = Duration.ofMinutes(1);
 
+  /**
+   * A new process uses up a quota of less than a core whatever its load, since the compilers take
+   * what its loop leaves. With more than this share, the loop would keep them from finishing.
+   */
+  private static final double LOOP_SHARE_MAX = 0.5;
+
+  private static final double USED_UP = 0.95;
+
+  /** Of a fair share. More roles on their way would come too late to heed that the node is full. */
+  private static final double AHEAD_SHARE = 0.125;
+
+  private static final int AHEAD_MIN = 8;
+
   /** Of no incarnation. */
   private static final Runner AILED = new Runner(Long.MIN_VALUE, 0, /* cold= */ true);
 
   private final Duration length;
   private final boolean hasBackups;
   private final PerNode<Runner> runners = new PerNode<>();
+  private Map<NodeId, Integer> rolesOnTheirWay = Collections.emptySortedMap();
   private double fairShare;
   private long nowNanos;
   private boolean asked;
@@ -82,13 +100,31 @@ final class WarmUp {
         runners.put(status.nodeId(), new Runner(incarnation, nowNanos, /* cold= */ false));
       } else if (!before.cold
           && isWarming(status.nodeId())
-          && status.report().load().isSaturated()) {
+          && (isFull(status.report().load()) || awaitsRoles(status.nodeId()))) {
         runners.put(
             status.nodeId(),
             new Runner(incarnation, before.sinceNanos + elapsedNanos, /* cold= */ false));
       }
     }
     runners.forgetAbsent(statuses);
+  }
+
+  private static boolean isFull(LoadReport load) {
+    double cores = load.capacity().cpu();
+    if (cores >= 1 || load.loops().size() != 1) {
+      return load.isSaturated();
+    }
+    return load.loops().getFirst().busy() >= LOOP_SHARE_MAX
+        && (load.isSaturated() || load.used().cpu() >= USED_UP * cores);
+  }
+
+  private boolean awaitsRoles(NodeId node) {
+    return rolesOnTheirWay.getOrDefault(node, 0) > Math.max(AHEAD_MIN, AHEAD_SHARE * fairShare);
+  }
+
+  /** Takes the number of roles that the latest plan has yet to bring to each node. */
+  void planned(Map<NodeId, Integer> roles) {
+    rolesOnTheirWay = roles;
   }
 
   private boolean mayLead(NodeReport report, long coldNanos) {

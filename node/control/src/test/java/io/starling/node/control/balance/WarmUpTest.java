@@ -9,8 +9,11 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.NodeStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Node 4 has joined nodes that serve clients. */
 class WarmUpTest {
@@ -79,6 +82,34 @@ class WarmUpTest {
     assertEquals(before, rolesAfter(100));
     world.saturated.clear();
     assertEquals(Integer.MAX_VALUE, rolesAfter(14));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.6, 1, 0.4, true, false",
+    "0.6, 1, 0.5, true, true",
+    "0.6, 1, 0.5, false, false",
+    "0.6, 1, 0.59, false, true",
+    "0.6, 2, 0.4, true, true",
+    "2, 1, 0.4, true, true"
+  })
+  void aNodeInASmallQuotaIsFullOnlyIfItsLoopLeavesTheCompilersTooLittle(
+      double cores, int loops, double busy, boolean saturated, boolean full) {
+    world.ownCores = cores;
+    world.loopCounts.put(id(1), loops);
+    world.backgroundCpu.put(id(1), busy);
+    world.saturated.add(id(saturated ? 1 : 2));
+    rolesAfter(25);
+    assertEquals(full, warmUp.isWarming(id(1)));
+  }
+
+  @Test
+  void getsNoFurtherRolesWhileManyAreOnTheirWay() {
+    int before = rolesAfter(13);
+    warmUp.planned(Map.of(id(4), 9));
+    assertEquals(before, rolesAfter(100));
+    warmUp.planned(Map.of(id(3), 9, id(4), 8));
+    assertEquals(Integer.MAX_VALUE, rolesAfter(12));
   }
 
   @Test
