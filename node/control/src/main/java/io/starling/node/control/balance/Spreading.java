@@ -143,7 +143,7 @@ final class Spreading {
     TreeMap<NodeId, Integer> roles = new TreeMap<>();
     steps.forEach((segment, to) -> {
       Configuration from = Objects.requireNonNull(around.configurations().get(segment));
-      if (!to.primary().equals(from.primary())) {
+      if (from.primary().equals(around.self()) && !to.primary().equals(around.self())) {
         roles.merge(to.primary(), 1, Integer::sum);
       }
     });

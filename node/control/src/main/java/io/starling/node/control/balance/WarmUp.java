@@ -46,9 +46,9 @@ final class WarmUp {
   private static final double USED_UP = 0.95;
 
   /** Of a fair share. More roles on their way would come too late to heed that the node is full. */
-  private static final double AHEAD_SHARE = 0.125;
+  private static final double AHEAD_SHARE = 1.0 / 32;
 
-  private static final int AHEAD_MIN = 8;
+  private static final int AHEAD_MIN = 2;
 
   /** Of no incarnation. */
   private static final Runner AILED = new Runner(Long.MIN_VALUE, 0, /* cold= */ true);
@@ -122,7 +122,10 @@ final class WarmUp {
     return rolesOnTheirWay.getOrDefault(node, 0) > Math.max(AHEAD_MIN, AHEAD_SHARE * fairShare);
   }
 
-  /** Takes the number of roles that the latest plan has yet to bring to each node. */
+  /**
+   * Takes the number of roles that this node has yet to pass to each other one. Those of other
+   * sources do not count, so that one that is stuck holds nobody back.
+   */
   void planned(Map<NodeId, Integer> roles) {
     rolesOnTheirWay = roles;
   }

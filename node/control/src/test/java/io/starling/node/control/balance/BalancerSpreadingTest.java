@@ -151,13 +151,19 @@ class BalancerSpreadingTest extends BalancerFixture {
         .limit(12)
         .forEach(each -> comesTrue(world, each.getKey(), each.getValue()));
 
-    decide(world, 30);
-
-    SortedMap<Integer, MigrationRequest> led = pending(world, MoveKind.SPREAD);
-    led.values().removeIf(wanted -> !wanted.placement().primary().equals(id(4)));
-    assertEquals(8, led.size(), "its fair share of those that node 1 leads");
-    led.keySet()
-        .forEach(segment -> assertFalse(world.configurations.get(segment).hasMember(id(4))));
+    int roles = 0;
+    for (int round = 0; round < 4; round++) {
+      decide(world, 30);
+      SortedMap<Integer, MigrationRequest> led = pending(world, MoveKind.SPREAD);
+      led.values().removeIf(wanted -> !wanted.placement().primary().equals(id(4)));
+      assertTrue(led.size() <= 4, led.size() + " roles at once");
+      led.forEach((segment, wanted) -> {
+        assertFalse(world.configurations.get(segment).hasMember(id(4)));
+        comesTrue(world, segment, wanted);
+      });
+      roles += led.size();
+    }
+    assertEquals(8, roles, "its fair share of those that node 1 leads");
   }
 
   @Test

@@ -106,9 +106,9 @@ class WarmUpTest {
   @Test
   void getsNoFurtherRolesWhileManyAreOnTheirWay() {
     int before = rolesAfter(13);
-    warmUp.planned(Map.of(id(4), 9));
+    warmUp.planned(Map.of(id(4), 3));
     assertEquals(before, rolesAfter(100));
-    warmUp.planned(Map.of(id(3), 9, id(4), 8));
+    warmUp.planned(Map.of(id(3), 3, id(4), 2));
     assertEquals(Integer.MAX_VALUE, rolesAfter(12));
   }
 
