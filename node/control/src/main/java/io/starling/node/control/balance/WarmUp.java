@@ -41,7 +41,7 @@ final class WarmUp {
    * A new process uses up a quota of less than a core whatever its load, since the compilers take
    * what its loop leaves. With more than this share, the loop would keep them from finishing.
    */
-  private static final double LOOP_SHARE_MAX = 0.5;
+  private static final double LOOP_SHARE_MAX = 0.6;
 
   private static final double USED_UP = 0.95;
 

@@ -86,11 +86,11 @@ class WarmUpTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0.6, 1, 0.4, true, false",
-    "0.6, 1, 0.5, true, true",
-    "0.6, 1, 0.5, false, false",
-    "0.6, 1, 0.59, false, true",
-    "0.6, 2, 0.4, true, true",
+    "0.8, 1, 0.55, true, false",
+    "0.8, 1, 0.65, true, true",
+    "0.8, 1, 0.65, false, false",
+    "0.8, 1, 0.79, false, true",
+    "0.8, 2, 0.4, true, true",
     "2, 1, 0.4, true, true"
   })
   void aNodeInASmallQuotaIsFullOnlyIfItsLoopLeavesTheCompilersTooLittle(
