@@ -91,9 +91,7 @@ final class CommandExecution {
     if (!request.is(CommandFlag.WRITE)) {
       return null;
     }
-    ReplicaSettings settings = context.settings();
-    if (pending.size() >= settings.pendingWritesMax()
-        || pending.bytes() >= settings.pendingBytesMax()) {
+    if (hasTooManyPending()) {
       return Reply.failure(
           ErrorCode.BUSY, "too many writes to this segment are waiting for a majority");
     }
@@ -102,6 +100,23 @@ final class CommandExecution {
           ErrorCode.NOREPLICAS, "write level 'all' requires every replica to be in sync");
     }
     return space.refusal(request.is(CommandFlag.DENYOOM), request.levels().write());
+  }
+
+  private boolean hasTooManyPending() {
+    ReplicaSettings settings = context.settings();
+    return pending.size() >= settings.pendingWritesMax()
+        || pending.bytes() >= settings.pendingBytesMax();
+  }
+
+  /**
+   * Whether a large request's step must be sent again later. If committed writes fill the limit,
+   * BUSY would abort the whole request at the same step of every attempt.
+   */
+  boolean awaitsSlowReplica(SegmentRequest request) {
+    return hasTooManyPending()
+        && request.is(CommandFlag.WRITE)
+        && locks.isStepOfLarge(request)
+        && !stream.isBlocked();
   }
 
   /**

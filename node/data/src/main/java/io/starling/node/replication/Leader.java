@@ -221,7 +221,8 @@ final class Leader implements Role, FollowerMessages.Listener {
     if (refusal != null || (gate != null && gate.holdsBack(request))) {
       return new NotServed(refusal == null ? Reason.OPENING : refusal, null);
     }
-    if (request.subscribesToChanges() && !readLeases.recall()) {
+    if ((request.subscribesToChanges() && !readLeases.recall())
+        || execution.awaitsSlowReplica(request)) {
       return new NotServed(Reason.CHANGING, null);
     }
     Ramp ramp = handover.ramp();
