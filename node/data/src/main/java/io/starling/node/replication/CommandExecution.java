@@ -91,7 +91,9 @@ final class CommandExecution {
     if (!request.is(CommandFlag.WRITE)) {
       return null;
     }
-    if (hasTooManyPending()) {
+    ReplicaSettings settings = context.settings();
+    if (pending.size() >= settings.pendingWritesMax()
+        || pending.bytes() >= settings.pendingBytesMax()) {
       return Reply.failure(
           ErrorCode.BUSY, "too many writes to this segment are waiting for a majority");
     }
@@ -102,18 +104,13 @@ final class CommandExecution {
     return space.refusal(request.is(CommandFlag.DENYOOM), request.levels().write());
   }
 
-  private boolean hasTooManyPending() {
-    ReplicaSettings settings = context.settings();
-    return pending.size() >= settings.pendingWritesMax()
-        || pending.bytes() >= settings.pendingBytesMax();
-  }
-
   /**
-   * Whether a large request's step must be sent again later. If committed writes fill the limit,
-   * BUSY would abort the whole request at the same step of every attempt.
+   * Whether a large request's step that has bypassed {@link #isBacklogged} must be sent again. If
+   * committed writes fill the limit, BUSY would abort the request at the same step of every attempt.
+   * Too many bytes still get BUSY, since they can remain for longer than a step is sent again.
    */
   boolean awaitsSlowReplica(SegmentRequest request) {
-    return hasTooManyPending()
+    return pending.size() >= context.settings().pendingWritesMax()
         && request.is(CommandFlag.WRITE)
         && locks.isStepOfLarge(request)
         && !stream.isBlocked();
