@@ -120,8 +120,9 @@ final class MoveWindow {
   }
 
   private StartPause.Queue queueOf(QueuedMove move) {
-    if (waitAtAny(move.targets())) {
-      return StartPause.Queue.AT_TARGET;
+    // The clients of a target with time to spare wait for the nodes to which it forwards.
+    if (waitAtAny(move.targets().stream().filter(clients::keepBusy).toList())) {
+      return StartPause.Queue.AT_BUSY_TARGET;
     }
     return waitAtAny(move.involved()) ? StartPause.Queue.AT_MEMBER : StartPause.Queue.NOWHERE;
   }

@@ -16,7 +16,7 @@ record StartPause(long startNanos, long lengthNanos) {
   /** The work ends at this pace even if the queue never does. */
   private static final long SHORTEST_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** No move ends a queue at its own target, so a fill is in no hurry then. */
+  /** No move relieves its own target, so a fill is in no hurry while that is the bottleneck. */
   private static final long FULL_TARGET_NANOS = Duration.ofSeconds(4).toNanos();
 
   private static final long LONGEST_NANOS = Duration.ofSeconds(8).toNanos();
@@ -25,7 +25,7 @@ record StartPause(long startNanos, long lengthNanos) {
   enum Queue {
     NOWHERE,
     AT_MEMBER,
-    AT_TARGET
+    AT_BUSY_TARGET
   }
 
   /** The pause after the first of a series of moves. */
@@ -37,7 +37,7 @@ record StartPause(long startNanos, long lengthNanos) {
   StartPause next(MoveKind kind, Queue queue, long nowNanos) {
     long length = queue == Queue.NOWHERE ? 2 * lengthNanos : lengthNanos / 2;
     long shortest =
-        kind == MoveKind.SPREAD && queue == Queue.AT_TARGET ? FULL_TARGET_NANOS : SHORTEST_NANOS;
+        kind == MoveKind.SPREAD && queue == Queue.AT_BUSY_TARGET ? FULL_TARGET_NANOS : SHORTEST_NANOS;
     return new StartPause(nowNanos, Math.clamp(length, shortest, longestNanos(kind)));
   }
 

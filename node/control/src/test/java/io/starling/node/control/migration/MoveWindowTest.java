@@ -136,12 +136,13 @@ class MoveWindowTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aFillStaysSlowWhileItsTargetHasAQueueAndStillEnds(boolean onlyRoles) {
+  void aFillStaysSlowWhileItsBusyTargetHasAQueueAndStillEnds(boolean onlyRoles) {
     if (onlyRoles) {
       Placement<NodeId> passed = new Placement<>(id(2), ids(1, 2, 3));
       wants.replaceAll((_, _) -> new MigrationRequest(passed, MoveKind.SPREAD, BYTES));
     }
     clients.waitingAt.addAll(ids(1, onlyRoles ? 2 : 4));
+    clients.busy.addAll(clients.waitingAt);
     List<Integer> ends = new ArrayList<>();
     for (int second = 0; !wants.isEmpty() && second < 5 * SEGMENTS; second++) {
       run(1_000, false);
@@ -157,8 +158,16 @@ class MoveWindowTest {
   }
 
   @Test
+  void aFillSpeedsUpIfTheClientsOfAnIdleTargetWaitForOverloadedPrimaries() {
+    clients.waitingAt.addAll(ids(1, 2, 3, 4));
+    clients.busy.addAll(ids(1, 2, 3));
+    assertEquals(List.of(0, 8, 12, 14, 15, 16), secondsOfStarts(17));
+  }
+
+  @Test
   void aDrainSpeedsUpEvenIfItsTargetHasAQueue() {
     clients.waitingAt.add(id(4));
+    clients.busy.add(id(4));
     wants.replaceAll((_, old) -> new MigrationRequest(old.placement(), MoveKind.DRAIN, BYTES));
     assertEquals(List.of(0, 8, 12, 14, 15, 16), secondsOfStarts(17));
   }
