@@ -106,8 +106,9 @@ final class CommandExecution {
 
   /**
    * Whether a large request's step that has bypassed {@link #isBacklogged} must be sent again. If
-   * committed writes fill the limit, BUSY would abort the request at the same step of every attempt.
-   * Too many bytes still get BUSY, since they can remain for longer than a step is sent again.
+   * committed writes fill the limit, BUSY would abort the request at the same step of every
+   * attempt. Too many bytes still get BUSY, since they can remain for longer than a step is sent
+   * again.
    */
   boolean awaitsSlowReplica(SegmentRequest request) {
     return pending.size() >= context.settings().pendingWritesMax()
