@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decides when a source starts its next move (docs/design/migration.md#pace). Most of a move's cost
@@ -16,7 +17,7 @@ import java.util.TreeMap;
  *   <li>With clients, one move runs at a time. That doubles with each second in which nobody waits,
  *       and no node that the moves involve is over its threshold.
  *   <li>While requests queue at a node that a move involves, it starts only after a {@link
- *       StartPause}.
+ *       StartPause}: the shortest, unless that queue has stood since the last move.
  *   <li>A minimum rate overrides both.
  * </ul>
  */
@@ -32,6 +33,9 @@ final class MoveWindow {
 
   private final Clients clients;
   private final TreeMap<NodeId, Long> toldAtNanos = new TreeMap<>();
+
+  /** Seen without a queue since a move last ran. Throttled nodes are seldom so all at once. */
+  private final TreeSet<NodeId> caughtUp = new TreeSet<>();
 
   /** Each kind has its own pause, so that a long fill starves no drain and no order. */
   private final Map<MoveKind, StartPause> pauses = new EnumMap<>(MoveKind.class);
@@ -60,10 +64,16 @@ final class MoveWindow {
    * Call it before {@link #admits}.
    *
    * @param involved the nodes of the moves that run or are next; empty if there are none
+   * @param moving whether any move runs
    */
-  void observe(List<NodeId> involved, long nowNanos) {
+  void observe(List<NodeId> involved, boolean moving, long nowNanos) {
     toldAtNanos.values().removeIf(told -> nowNanos - told >= TOLD_FOR.toNanos());
     pauses.values().removeIf(pause -> pause.isForgotten(nowNanos));
+    if (moving) {
+      caughtUp.clear();
+    } else {
+      involved.stream().filter(node -> !waitAt(node)).forEach(caughtUp::add);
+    }
     if (!active) {
       owedFromNanos = nowNanos;
     }
@@ -95,9 +105,12 @@ final class MoveWindow {
 
   private boolean isPaused(QueuedMove move, long nowNanos) {
     StartPause pause = pauses.get(move.request().kind());
-    return pause != null
-        && !pause.isOver(nowNanos)
-        && (waitAtAny(move.involved()) || (move.late() && pause.hasJustBegun(nowNanos)));
+    if (pause == null || pause.isOver(nowNanos)) {
+      return false;
+    }
+    return pause.hasJustBegun(nowNanos)
+        ? move.late() || waitAtAny(move.involved())
+        : move.involved().stream().anyMatch(this::isBehind);
   }
 
   void started(QueuedMove move, long nowNanos) {
@@ -107,6 +120,7 @@ final class MoveWindow {
             last == null
                 ? StartPause.first(kind, nowNanos)
                 : last.next(kind, queueOf(move), nowNanos));
+    caughtUp.clear();
     if (bytesPerSecondMin > 0) {
       long owed = Math.clamp(nowNanos - owedFromNanos, 0, OWED_MAX.toNanos());
       double seconds = move.work() / Math.max(1e3, bytesPerSecondMin);
@@ -121,13 +135,24 @@ final class MoveWindow {
 
   private StartPause.Queue queueOf(QueuedMove move) {
     // The clients of a target with time to spare wait for the nodes to which it forwards.
-    if (waitAtAny(move.targets().stream().filter(clients::keepBusy).toList())) {
+    if (move.targets().stream().filter(clients::keepBusy).anyMatch(this::isBehind)) {
       return StartPause.Queue.AT_BUSY_TARGET;
     }
-    return waitAtAny(move.involved()) ? StartPause.Queue.AT_MEMBER : StartPause.Queue.NOWHERE;
+    return move.involved().stream().anyMatch(this::isBehind)
+        ? StartPause.Queue.AT_MEMBER
+        : StartPause.Queue.NOWHERE;
+  }
+
+  /** Whether its queue has stood since the last move. */
+  private boolean isBehind(NodeId node) {
+    return waitAt(node) && !caughtUp.contains(node);
   }
 
   private boolean waitAtAny(List<NodeId> nodes) {
-    return nodes.stream().anyMatch(node -> toldAtNanos.containsKey(node) || clients.waitAt(node));
+    return nodes.stream().anyMatch(this::waitAt);
+  }
+
+  private boolean waitAt(NodeId node) {
+    return toldAtNanos.containsKey(node) || clients.waitAt(node);
   }
 }

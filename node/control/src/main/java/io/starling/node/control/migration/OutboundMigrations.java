@@ -145,7 +145,7 @@ final class OutboundMigrations {
                 queue.next(kind -> 1).stream().flatMap(next -> next.involved().stream()))
             .distinct()
             .toList();
-    window.observe(involved, nowNanos);
+    window.observe(involved, !moves.isEmpty(), nowNanos);
     List<Integer> granted = new ArrayList<>();
     for (MoveKind kind : DEADLINES_FIRST) {
       startQueued(kind, granted::add, nowNanos);

@@ -21,7 +21,7 @@ record StartPause(long startNanos, long lengthNanos) {
 
   private static final long LONGEST_NANOS = Duration.ofSeconds(8).toNanos();
 
-  /** Where requests queue as a move starts. */
+  /** Where a queue has stood from one move to the next. */
   enum Queue {
     NOWHERE,
     AT_MEMBER,
@@ -37,7 +37,9 @@ record StartPause(long startNanos, long lengthNanos) {
   StartPause next(MoveKind kind, Queue queue, long nowNanos) {
     long length = queue == Queue.NOWHERE ? 2 * lengthNanos : lengthNanos / 2;
     long shortest =
-        kind == MoveKind.SPREAD && queue == Queue.AT_BUSY_TARGET ? FULL_TARGET_NANOS : SHORTEST_NANOS;
+        kind == MoveKind.SPREAD && queue == Queue.AT_BUSY_TARGET
+            ? FULL_TARGET_NANOS
+            : SHORTEST_NANOS;
     return new StartPause(nowNanos, Math.clamp(length, shortest, longestNanos(kind)));
   }
 

@@ -185,6 +185,26 @@ class MoveWindowTest {
   }
 
   @Test
+  void shortQueuesAtOneNodeAfterTheOtherAllowAMoveInEverySecond() {
+    clients.busy.addAll(ids(1, 2, 3, 4));
+    for (int round = 0; round < 80; round++) {
+      clients.waitingAt.addAll(ids(1, 2, 3, 4));
+      clients.waitingAt.removeAll(round % 2 == 0 ? ids(1, 2) : ids(3, 4));
+      run(250, true);
+    }
+    assertEquals(20, offers.size());
+  }
+
+  @Test
+  void aBreakInTheQueueCountsOnlyAfterTheMoveHasEnded() {
+    clients.busy.add(id(1));
+    run(2_000, false);
+    clients.waitingAt.add(id(1));
+    run(5_000, true);
+    assertEquals(1, offers.size());
+  }
+
+  @Test
   void thePauseGrowsAgainWithEachMoveThatMeetsNoQueue() {
     clients.waitingAt.add(id(1));
     run(20_000, true);
