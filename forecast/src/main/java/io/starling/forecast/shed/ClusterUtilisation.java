@@ -5,14 +5,15 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The utilisation of every node during one balancing decision, including moves already chosen.
  * Nodes are indexed in name order, which keeps sums deterministic.
  *
- * <p>A node's utilisation is its maximum over the present and all forecast horizons. A forecast
- * drop therefore triggers no move, and a node that is busy now is not chosen as a target.
+ * <p>A node's utilisation is its maximum over the resources and moments of a {@link Goal}.
  */
 final class ClusterUtilisation<N extends Comparable<N>> {
   /** Of memory and disk; beyond it a node would evict or fail. */
@@ -20,6 +21,8 @@ final class ClusterUtilisation<N extends Comparable<N>> {
 
   private final Predicate<Resource> counts;
   private final Dimensions dimensions;
+  private final int[] judged;
+  private final boolean ahead;
   private final List<NodeView<N>> nodes;
   private final List<N> names;
   private final double[][] loads;
@@ -30,7 +33,7 @@ final class ClusterUtilisation<N extends Comparable<N>> {
   private final double mean;
   private final int self;
 
-  ClusterUtilisation(View<N> view, BalanceOn balanceOn) {
+  ClusterUtilisation(View<N> view, BalanceOn balanceOn, Goal<N> goal) {
     int moments = 0;
     boolean allHaveDiskIo = true;
     for (NodeView<N> node : view.nodes()) {
@@ -42,6 +45,8 @@ final class ClusterUtilisation<N extends Comparable<N>> {
     this.counts =
         resource -> balanceOn.counts(resource) && (comparable || resource != Resource.DISK_IO);
     this.dimensions = new Dimensions(moments, counts);
+    this.judged = dimensions.of(goal);
+    this.ahead = goal.moment() > 0;
     List<NodeView<N>> sorted = new ArrayList<>(view.nodes());
     sorted.sort(Comparator.comparing(NodeView::id));
     int size = sorted.size();
@@ -58,14 +63,19 @@ final class ClusterUtilisation<N extends Comparable<N>> {
       loads[i] = dimensions.amounts(node.load());
       capacities[i] = dimensions.amounts(node.capacity());
       reserveFree[i] = node.reserveFreeBytes();
-      utilisations[i] = peak(i, dimensions.counted());
+      utilisations[i] = peak(i, judged);
     }
     this.self = indexOf(view.self());
     if (self < 0) {
       throw new IllegalArgumentException("node " + view.self() + " is missing from its own view");
     }
-    weigh(balanceOn);
-    this.mean = meanAtTheBusiestMoment();
+    weigh(balanceOn, goal.resource());
+    // One extreme segment must not make an overload look normal.
+    double most = goal.urgency() == Urgency.OVERLOAD ? 1 : Double.POSITIVE_INFINITY;
+    this.mean =
+        goal.moment() == Goal.ALL_MOMENTS
+            ? meanAtTheBusiestMoment()
+            : mean(node -> Math.min(most, utilisations[node]));
   }
 
   /** Whether a resource is part of the utilisation. */
@@ -134,9 +144,28 @@ final class ClusterUtilisation<N extends Comparable<N>> {
     return dimensions.amounts(load);
   }
 
-  /** Utilisation of a node that would bear more. */
-  double with(int index, double[] more) {
-    return utilisation(index, 1, more);
+  /** Utilisation of a node that would bear so many times more. */
+  double with(int index, int times, double[] more) {
+    return utilisation(index, times, more);
+  }
+
+  /**
+   * Whether a load would take a rate of a target over a limit, in a resource or at a moment that
+   * the goal leaves out. The target may become as busy as this node, but not now for a forecast's
+   * sake.
+   */
+  boolean overloadsOtherwise(int target, double[] more, double limit) {
+    for (int dimension : dimensions.counted()) {
+      double after = share(target, dimension, more[dimension]);
+      if (after > limit
+          && more[dimension] > 0
+          && dimensions.isRate(dimension)
+          && (after > share(self, dimension, 0) || (ahead && dimensions.isPresent(dimension)))
+          && Arrays.stream(judged).noneMatch(each -> each == dimension)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Utilisation of this node if it were rid of something. */
@@ -147,7 +176,7 @@ final class ClusterUtilisation<N extends Comparable<N>> {
   /** By how much the potential falls when so much goes from this node to another. */
   double drop(int target, double[] shift) {
     double away = Potential.of(own()) - Potential.of(ownWithout(shift));
-    double there = Potential.of(with(target, shift)) - Potential.of(utilisations[target]);
+    double there = Potential.of(with(target, 1, shift)) - Potential.of(utilisations[target]);
     return weights[self] * away - weights[target] * there;
   }
 
@@ -169,14 +198,14 @@ final class ClusterUtilisation<N extends Comparable<N>> {
     return false;
   }
 
-  /** A move was taken. */
-  void shift(int target, ResourceVector shift, double bytes) {
-    double[] amounts = dimensions.amounts(shift);
+  /** A move was taken, and its target gets so many times its load. */
+  void shift(int target, int times, Shift<N> shift) {
+    double[] amounts = shift.amounts();
     for (int i = 0; i < amounts.length; i++) {
       loads[self][i] -= amounts[i];
-      loads[target][i] += amounts[i];
+      loads[target][i] += times * amounts[i];
     }
-    reserveFree[target] -= bytes;
+    reserveFree[target] -= shift.bytes();
     update(target);
   }
 
@@ -196,23 +225,17 @@ final class ClusterUtilisation<N extends Comparable<N>> {
   record Mark(int target, double[] source, double[] load, double reserveFree) {}
 
   private void update(int target) {
-    utilisations[self] = peak(self, dimensions.counted());
-    utilisations[target] = peak(target, dimensions.counted());
+    utilisations[self] = peak(self, judged);
+    utilisations[target] = peak(target, judged);
   }
 
   private double utilisation(int index, int sign, double[] change) {
     double busiest = 0;
-    for (int dimension : dimensions.counted()) {
+    for (int dimension : judged) {
       double more = sign * change[dimension];
       busiest = Math.max(busiest, share(index, dimension, more));
     }
     return busiest;
-  }
-
-  private double utilisationAt(int moment, int index) {
-    return dimensions.moments() == 0
-        ? utilisations[index]
-        : peak(index, dimensions.countedAt(moment));
   }
 
   private double peak(int index, int[] among) {
@@ -233,9 +256,11 @@ final class ClusterUtilisation<N extends Comparable<N>> {
    * potential convex. Disk I/O capacity is often a default that says nothing about a node's size,
    * so it counts only when it is the chosen resource.
    */
-  private void weigh(BalanceOn balanceOn) {
+  private void weigh(BalanceOn balanceOn, @Nullable Resource only) {
     for (int resource : dimensions.countedAt(0)) {
-      if (resource == Dimensions.DISK_IO && balanceOn != BalanceOn.DISK_IO) {
+      if (only != null
+          ? resource != Dimensions.now(only)
+          : resource == Dimensions.DISK_IO && balanceOn != BalanceOn.DISK_IO) {
         continue;
       }
       double total = 0;
@@ -251,17 +276,18 @@ final class ClusterUtilisation<N extends Comparable<N>> {
   private double meanAtTheBusiestMoment() {
     double highest = 0;
     for (int moment = 0; moment <= dimensions.moments(); moment++) {
-      highest = Math.max(highest, meanOfThoseThatTakePart(moment));
+      int[] then = dimensions.countedAt(moment);
+      highest = Math.max(highest, mean(node -> peak(node, then)));
     }
     return highest;
   }
 
-  private double meanOfThoseThatTakePart(int moment) {
+  private double mean(IntToDoubleFunction utilisation) {
     double sum = 0;
     double weight = 0;
     for (int i = 0; i < utilisations.length; i++) {
       if (i == self || nodes.get(i).accepts()) {
-        sum += weights[i] * utilisationAt(moment, i);
+        sum += weights[i] * utilisation.applyAsDouble(i);
         weight += weights[i];
       }
     }

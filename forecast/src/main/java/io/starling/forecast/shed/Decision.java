@@ -69,6 +69,18 @@ public record Decision<N extends Comparable<N>>(
     return new Decision<>(isOver, isEarly, standstill, moves, explanations, veto);
   }
 
+  /** The same with only some of its moves. If none is left, the first counts as deferred. */
+  public Decision<N> keeping(List<Explanation<N>> kept) {
+    boolean lost = kept.isEmpty() && !moves.isEmpty();
+    return new Decision<>(
+        over,
+        early,
+        lost ? Standstill.NOTHING_WORTHWHILE : standstill,
+        kept.stream().map(Explanation::move).toList(),
+        kept,
+        lost ? new Veto(moves.getFirst().segment(), Verdict.DEFERRED) : veto);
+  }
+
   Decision<N> with(@Nullable Veto found) {
     return new Decision<>(over, early, standstill, moves, explanations, found);
   }

@@ -76,6 +76,23 @@ final class Dimensions {
     return countedAt[moment];
   }
 
+  /** What counts for a goal. */
+  int[] of(Goal<?> goal) {
+    int[] among =
+        goal.moment() == Goal.ALL_MOMENTS ? counted : countedAt(Math.min(goal.moment(), moments));
+    return goal.resource() == null
+        ? among
+        : Arrays.stream(among).filter(number -> resourceOf[number] == goal.resource()).toArray();
+  }
+
+  boolean isPresent(int number) {
+    return momentOf[number] == 0;
+  }
+
+  boolean isRate(int number) {
+    return resourceOf[number].rateIndex() >= 0;
+  }
+
   double amount(ResourceVector vector, int number) {
     return vector.at(resourceOf[number], momentOf[number]);
   }

@@ -18,6 +18,22 @@ public interface MoveFilter<N extends Comparable<N>> {
     return 0;
   }
 
+  /** This filter, with the vetoes of another after its own. */
+  default MoveFilter<N> and(MoveFilter<N> other) {
+    return new MoveFilter<>() {
+      @Override
+      public @Nullable Verdict against(Move<N> move) {
+        Verdict veto = MoveFilter.this.against(move);
+        return veto == null ? other.against(move) : veto;
+      }
+
+      @Override
+      public double addedWriteMillis(Move<N> move) {
+        return MoveFilter.this.addedWriteMillis(move);
+      }
+    };
+  }
+
   /** Allows every move. */
   static <N extends Comparable<N>> MoveFilter<N> none() {
     return move -> null;

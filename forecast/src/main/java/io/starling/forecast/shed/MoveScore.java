@@ -35,27 +35,6 @@ final class MoveScore<N extends Comparable<N>> {
     return unit > 0 ? utilisation.drop(target, shift.amounts()) / unit : 0;
   }
 
-  /**
-   * What is left of the gain, or 0 or less if the move must not be.
-   *
-   * @param bearable how busy the target may be afterwards
-   */
-  double net(Shift<N> shift, int target, double bearable) {
-    return net(shift, target, bearable, 0);
-  }
-
-  /** The same, but 0 if even the gain is below a floor. That saves the guards and costs. */
-  double net(Shift<N> shift, int target, double bearable, double floor) {
-    if (shift.isMember(target) != shift.roleOnly()
-        || utilisation.with(target, shift.amounts()) > bearable) {
-      return 0;
-    }
-    double gain = gain(shift, target);
-    return gain <= 0 || gain < floor || guards.ofPair(shift, target) != null
-        ? 0
-        : gain - costs(shift, target).total();
-  }
-
   Costs costs(Shift<N> shift, int target) {
     NodeView<N> node = utilisation.node(target);
     double lost = coLocationLost(shift, node.id());
@@ -72,7 +51,7 @@ final class MoveScore<N extends Comparable<N>> {
         utilisation.own(),
         utilisation.ownWithout(shift.amounts()),
         utilisation.utilisation(target),
-        utilisation.with(target, shift.amounts()),
+        utilisation.with(target, 1, shift.amounts()),
         gain(shift, target),
         costs(shift, target),
         bar,

@@ -1,116 +1,130 @@
 package io.starling.forecast.shed;
 
 import io.starling.forecast.shed.Decision.Standstill;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Searches the candidate moves for one balancing decision. */
-final class MoveSearch<N extends Comparable<N>> {
-  /** How long shipping one batch may take: longer ones are known too late to have been wrong. */
-  static final double BATCH_SECONDS = 10;
+/**
+ * The search for the moves of one decision, at any {@link Urgency}. It takes the move with the
+ * highest gain less costs that {@link Guards} allow, and repeats that until this node has reached
+ * its {@link Goal}. Copies move only if passing roles would gain too little.
+ *
+ * <p>The same input gives the same answer on every machine, to the bit. Not thread-safe.
+ *
+ * @param <N> the name of a node
+ */
+public final class MoveSearch<N extends Comparable<N>> {
+  /** The copies of one step may take this long. A longer one is known too late to be wrong. */
+  private static final double STEP_SECONDS = 10;
 
-  /** A target is good if it gains this part of what the best one does. */
-  private static final double GOOD = 0.5;
+  /** The highest {@link SegmentView#urgency} makes up for this much less gain. */
+  private static final double COMPARABLE = 0.2;
+
+  /** A move takes as long as copying this much, whatever its size. */
+  private static final double MOVE_BYTES = 1e6;
+
+  /**
+   * The roles of a relief must together take this share of the source's load. Fewer would delay its
+   * requests by their handovers, and put off the copies that can help.
+   */
+  private static final double WORTHWHILE = 0.15;
 
   private final Policy policy;
   private final ToLongFunction<N> hash;
   private final View<N> view;
+  private final Goal<N> goal;
+  private final Urgency urgency;
   private final TreeMap<Integer, SegmentView<N>> segments = new TreeMap<>();
-  private final ClusterUtilisation<N> utilisation;
+  private final ClusterUtilisation<N> cluster;
   private final Guards<N> guards;
   private final Pressure<N> pressure;
   private final MoveScore<N> score;
-  private final TreeSet<Integer> gone = new TreeSet<>();
-  private final List<Explanation<N>> taken = new ArrayList<>();
+  private final boolean over;
   private final double bar;
-  private double bytes;
 
-  /** So much more of a gain makes up for urgency: what gains as much within that is comparable. */
-  private static final double COMPARABLE = 0.2;
+  /** A segment with its best target. */
+  private record Choice<N extends Comparable<N>>(Shift<N> shift, int target, double rank) {}
 
-  /** The best that can be done with a segment. */
-  private record Candidate<N extends Comparable<N>>(Shift<N> shift, int target, double net) {
-    double preference() {
-      return net * (1 + COMPARABLE * shift.segment().urgency());
-    }
-  }
-
-  MoveSearch(Policy policy, ToLongFunction<N> hash, View<N> view, MoveFilter<N> filter) {
+  /**
+   * @param hash spreads names over all 64-bit numbers; the same on all nodes
+   */
+  public MoveSearch(
+      Policy policy, ToLongFunction<N> hash, View<N> view, MoveFilter<N> filter, Goal<N> goal) {
     this.policy = policy;
     this.hash = hash;
     this.view = view;
-    this.utilisation = new ClusterUtilisation<>(view, policy.balanceOn());
-    this.guards = new Guards<>(policy, view, utilisation, filter);
-    this.pressure = new Pressure<>(policy, view, utilisation, guards);
+    this.goal = goal;
+    this.urgency = goal.urgency();
+    this.cluster = new ClusterUtilisation<>(view, policy.balanceOn(), goal);
+    this.guards = new Guards<>(policy, view, cluster, filter, goal);
+    this.pressure = new Pressure<>(policy, view, cluster, guards);
     this.score =
-        new MoveScore<>(view, this::segments, utilisation, guards, new Pricing<>(policy, view));
-    this.bar = pressure.bar();
+        new MoveScore<>(view, this::segments, cluster, guards, new Pricing<>(policy, view));
+    this.over = urgency == Urgency.SHED ? pressure.isOver() : cluster.own() > aim(true);
+    this.bar = urgency == Urgency.SHED ? pressure.bar() : 0;
   }
 
-  /** Whether this node is busier than it should ever be, at some moment. */
   boolean isBeyondThreshold() {
-    return utilisation.own() > policy.nodeThreshold();
+    return cluster.own() > policy.nodeThreshold();
   }
 
-  /** Whether all nodes would be so if load were even. */
+  /** Whether all nodes would be over the threshold if load were even. */
   boolean isCrowded() {
-    return utilisation.mean() > policy.nodeThreshold();
+    return cluster.mean() > policy.nodeThreshold();
   }
 
-  /** Whether it is busier than it should be beside the others, or one of its segments is. */
+  /** Whether this node, or one of its segments, is busier than it should be. */
   boolean isOver() {
-    return pressure.isOver() || hasLarge();
+    return over || hasLarge();
   }
 
-  Decision<N> decide() {
-    boolean large = hasLarge();
-    boolean over = pressure.isOver() || large;
-    Standstill standstill = pressure.standstill(over, large || pressure.isCertain());
+  /** The moves to start now. */
+  public Decision<N> decide() {
+    Standstill standstill = pressure.standstill(urgency, isOver(), hasLarge());
     if (standstill != Standstill.NONE) {
-      return Decision.none(over, standstill);
+      return Decision.none(isOver(), standstill);
     }
-    for (int slots = pressure.slots(); slots > 0; slots--) {
-      if (!(pressure.goesOn() || hasLarge()) || !(takeBest(true) || takeBest(false))) {
-        break;
-      }
+    List<Explanation<N>> taken = new Step().take(/* roleOnly= */ true);
+    if (taken.isEmpty()) {
+      taken = new Step().take(/* roleOnly= */ false);
     }
-    List<Move<N>> moves = taken.stream().map(Explanation::move).toList();
+    boolean early = goal.moment() > 0;
     Decision<N> decision =
         new Decision<>(
-            true,
-            /* early= */ false,
-            moves.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
-            moves,
+            !early,
+            early,
+            taken.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
+            taken.stream().map(Explanation::move).toList(),
             taken);
-    return moves.isEmpty() ? decision.with(veto(decision)) : decision;
+    return taken.isEmpty() ? decision.with(veto(decision)) : decision;
   }
 
   private @Nullable Veto veto(Decision<N> decision) {
-    return segments().values().stream()
-        .map(segment -> Shift.ofCopy(segment, utilisation))
+    return shifts(/* roleOnly= */ false).stream()
         .max(Comparator.comparingDouble(Shift::shareOfOwn))
         .map(busiest -> Veto.ofBest(explain(busiest.number(), decision)))
         .orElse(null);
   }
 
-  /** Every way to be rid of a segment, judged beside what was decided. */
-  List<Explanation<N>> explain(int number, Decision<N> decision) {
+  /** Every move of a segment, roles first, judged before any move of a decision is taken. */
+  public List<Explanation<N>> explain(int segment, Decision<N> decision) {
     List<Explanation<N>> all = new ArrayList<>();
-    SegmentView<N> segment = segments().get(number);
-    if (segment != null) {
-      for (boolean roleOnly : new boolean[] {true, false}) {
-        Shift<N> shift = shift(segment, roleOnly);
-        for (int target = 0; shift != null && target < utilisation.size(); target++) {
-          if (target != utilisation.self() && shift.isMember(target) == roleOnly) {
-            Verdict verdict = verdict(shift, target, decision);
-            all.add(score.explanation(shift, target, bar, verdict));
+    for (boolean roleOnly : new boolean[] {true, false}) {
+      List<Shift<N>> shifts = shifts(roleOnly);
+      double least = guards.leastShare(shifts, aim(roleOnly));
+      for (Shift<N> shift : shifts) {
+        for (int target = 0; shift.number() == segment && target < cluster.size(); target++) {
+          if (isPossible(shift, target)) {
+            Verdict veto = against(shift, least);
+            all.add(score.explanation(shift, target, bar, verdict(shift, target, veto, decision)));
           }
         }
       }
@@ -118,48 +132,61 @@ final class MoveSearch<N extends Comparable<N>> {
     return all;
   }
 
-  private Verdict verdict(Shift<N> shift, int target, Decision<N> decision) {
-    Move<N> move = shift.move(self(), utilisation.node(target).id());
+  private Verdict verdict(
+      Shift<N> shift, int target, @Nullable Verdict ofSegment, Decision<N> decision) {
+    Move<N> move = shift.move(view.self(), cluster.node(target).id());
     for (Explanation<N> chosen : decision.explanations()) {
       if (chosen.move().equals(move)) {
         return chosen.verdict();
       }
     }
-    Verdict against = against(shift, target);
-    if (against != null) {
-      return against;
+    Verdict veto = ofSegment == null ? guards.ofMove(shift, target) : ofSegment;
+    if (veto != null) {
+      return veto;
     }
-    if (score.gain(shift, target) <= 0) {
-      return Verdict.NO_DROP;
-    }
-    double bearable = guards.bearable(shift.share() > policy.band());
-    if (utilisation.with(target, shift.amounts()) > bearable) {
-      return Verdict.TARGET_OVERFILLED;
-    }
-    double net = score.net(shift, target, bearable);
+    double gain = score.gain(shift, target);
+    double net = gain - score.costs(shift, target).total();
     if (net <= 0) {
-      return Verdict.COST_OUTWEIGHS;
+      return gain <= 0 ? Verdict.NO_DROP : Verdict.COST_OUTWEIGHS;
     }
     return switch (decision.standstill()) {
-      case NOT_OVER, NOT_YET_CERTAIN -> Verdict.NOT_OVER;
-      case BACKED_OFF -> Verdict.BACKED_OFF;
+      case NOT_OVER, NOT_YET_CERTAIN, BACKED_OFF -> Verdict.NOT_OVER;
       case MOVES_UNDER_WAY, CHURN_SPENT -> Verdict.OUTSIDE_BUDGET;
       case SELF_DISTRUSTED, SELF_LEAVING -> Verdict.SELF_STANDS_STILL;
       case NONE -> net < bar ? Verdict.BELOW_BAR : Verdict.NOT_CHOSEN;
       case NOTHING_WORTHWHILE ->
-          net < bar ? Verdict.BELOW_BAR : fits(shift) ? Verdict.NOT_CHOSEN : Verdict.OUTSIDE_BUDGET;
+          new Step().hasRoom(shift, target) ? Verdict.BELOW_BAR : Verdict.OUTSIDE_BUDGET;
     };
   }
 
-  private @Nullable Verdict against(Shift<N> shift, int target) {
-    Verdict verdict = guards.ofSegment(shift);
-    if (verdict == null && !pressure.isOver() && !isLarge(shift.segment())) {
-      verdict = Verdict.NOT_OVER;
+  private @Nullable Verdict against(Shift<N> shift, double leastShare) {
+    Verdict veto = guards.ofSegment(shift, leastShare);
+    if (veto != null || isWanted(shift)) {
+      return veto;
     }
-    if (verdict == null) {
-      verdict = guards.ofTarget(target);
+    if (!over) {
+      return Verdict.NOT_OVER;
     }
-    return verdict == null ? guards.ofPair(shift, target) : verdict;
+    return Double.isInfinite(goal.aimOfCopies()) ? Verdict.RULE_WAITS : Verdict.NOT_CHOSEN;
+  }
+
+  private boolean isWanted(Shift<N> shift) {
+    double aim = aim(shift.roleOnly());
+    return (over && cluster.own() > aim) || (isLarge(shift) && Double.isFinite(aim));
+  }
+
+  /** Where all nodes are about as busy, only a clear imbalance is an overload. */
+  private double aim(boolean roleOnly) {
+    double aim = roleOnly ? goal.aim() : goal.aimOfCopies();
+    double tolerated = cluster.mean() * policy.band();
+    return switch (urgency) {
+      case SATURATION, SURGE -> aim;
+      case OVERLOAD ->
+          Math.max(
+              aim + Math.max(0, cluster.mean() + tolerated - policy.nodeThreshold()),
+              cluster.mean() + tolerated / 2);
+      case SHED -> Math.max(aim, cluster.mean());
+    };
   }
 
   /** Indexed on first use, since most decisions end before they look at a segment. */
@@ -170,175 +197,143 @@ final class MoveSearch<N extends Comparable<N>> {
     return segments;
   }
 
-  private N self() {
-    return utilisation.node(utilisation.self()).id();
+  private List<Shift<N>> shifts(boolean roleOnly) {
+    return segments().values().stream()
+        .filter(segment -> !roleOnly || segment.primary().equals(view.self()))
+        .map(segment -> roleOnly ? Shift.ofRole(segment, cluster) : Shift.ofCopy(segment, cluster))
+        .toList();
   }
 
   private boolean hasLarge() {
     return policy.segmentThreshold().isPresent()
-        && segments().values().stream().anyMatch(this::isLarge);
+        && shifts(/* roleOnly= */ false).stream().anyMatch(this::isLarge);
   }
 
   /** Whether a segment is over the threshold that an operator has set for segments. */
-  private boolean isLarge(SegmentView<N> segment) {
-    if (policy.segmentThreshold().isEmpty() || gone.contains(segment.segment())) {
-      return false;
-    }
-    double share = Shift.ofCopy(segment, utilisation).share() * utilisation.mean();
-    return share > policy.segmentThreshold().getAsDouble();
+  private boolean isLarge(Shift<N> shift) {
+    return urgency == Urgency.SHED
+        && policy.segmentThreshold().isPresent()
+        && Shift.ofCopy(shift.segment(), cluster).share() * cluster.mean()
+            > policy.segmentThreshold().getAsDouble();
   }
 
-  private @Nullable Shift<N> shift(SegmentView<N> segment, boolean roleOnly) {
-    if (!roleOnly) {
-      return Shift.ofCopy(segment, utilisation);
-    }
-    return segment.primary().equals(self()) ? Shift.ofRole(segment, utilisation) : null;
+  private boolean isPossible(Shift<N> shift, int target) {
+    return target != cluster.self() && shift.isMember(target) == shift.roleOnly();
   }
 
-  /** The best move, with as many more to the same target as pay; whether they reach the bar. */
-  private boolean takeBest(boolean roleOnly) {
-    int[] targets = targets();
-    List<Shift<N>> open = open(roleOnly);
-    Candidate<N> best = null;
-    for (Shift<N> shift : open) {
-      Candidate<N> candidate = best(shift, roleOnly ? membersAmong(targets, shift) : targets);
-      if (candidate != null && (best == null || candidate.preference() > best.preference())) {
-        best = candidate;
-      }
-    }
-    return best != null && fits(best.shift()) && takeBatch(best, open);
-  }
+  /** The roles, or the copies, of one decision. It leaves the utilisations as it found them. */
+  private final class Step {
+    private final List<Explanation<N>> taken = new ArrayList<>();
+    private final TreeMap<N, Integer> perTarget = new TreeMap<>();
+    private final ArrayDeque<ClusterUtilisation.Mark> marks = new ArrayDeque<>();
+    private double bytes;
 
-  private static int[] membersAmong(int[] targets, Shift<?> shift) {
-    int[] members = new int[shift.members().length];
-    int count = 0;
-    for (int member : shift.members()) {
-      if (Arrays.binarySearch(targets, member) >= 0) {
-        members[count++] = member;
-      }
+    List<Explanation<N>> take(boolean roleOnly) {
+      double before = cluster.own();
+      takeAll(shifts(roleOnly), aim(roleOnly));
+      boolean pays =
+          roleOnly && urgency.isRelief()
+              ? cluster.own() <= (1 - WORTHWHILE) * before
+              : taken.stream().mapToDouble(Explanation::net).sum() >= bar;
+      marks.forEach(cluster::restore);
+      taken.replaceAll(each ->
+          perTarget.getOrDefault(each.move().to(), 0) > 1
+              ? each.with(Verdict.TAKEN_IN_BATCH)
+              : each);
+      return pays ? taken : List.of();
     }
-    Arrays.sort(members, 0, count);
-    return Arrays.copyOf(members, count);
-  }
 
-  /** What may go: everything, or what is large if only that is the reason. */
-  private List<Shift<N>> open(boolean roleOnly) {
-    boolean onlyLarge = !pressure.isOver();
-    List<Shift<N>> open = new ArrayList<>();
-    for (SegmentView<N> segment : segments().values()) {
-      if (!gone.contains(segment.segment()) && (!onlyLarge || isLarge(segment))) {
-        Shift<N> shift = shift(segment, roleOnly);
-        if (shift != null && guards.ofSegment(shift) == null) {
-          open.add(shift);
+    /** Each move lowers the others' gains. They are ranked anew when the best has lost half. */
+    private void takeAll(List<Shift<N>> shifts, double aim) {
+      double least = guards.leastShare(shifts, aim);
+      ArrayDeque<Choice<N>> ranked =
+          rank(shifts.stream().filter(shift -> against(shift, least) == null));
+      while (!ranked.isEmpty()) {
+        Choice<N> before = ranked.getFirst();
+        Choice<N> choice = choose(before.shift());
+        if (choice == null || 2 * choice.rank() < before.rank()) {
+          ranked = rank(ranked.stream().map(Choice::shift));
+        } else {
+          add(ranked.removeFirst().shift(), choice.target());
         }
       }
     }
-    return open;
-  }
 
-  private int[] targets() {
-    int[] targets = new int[utilisation.size()];
-    int count = 0;
-    for (int i = 0; i < targets.length; i++) {
-      if (i != utilisation.self() && guards.ofTarget(i) == null) {
-        targets[count++] = i;
+    private ArrayDeque<Choice<N>> rank(Stream<Shift<N>> shifts) {
+      List<Choice<N>> choices = new ArrayList<>();
+      shifts.forEach(shift -> Optional.ofNullable(choose(shift)).ifPresent(choices::add));
+      choices.sort(
+          Comparator.<Choice<N>>comparingDouble(choice -> -choice.rank())
+              .thenComparingInt(choice -> choice.shift().number()));
+      return new ArrayDeque<>(choices);
+    }
+
+    private @Nullable Choice<N> choose(Shift<N> shift) {
+      if (!isWanted(shift)) {
+        return null;
       }
-    }
-    return Arrays.copyOf(targets, count);
-  }
-
-  private @Nullable Candidate<N> best(Shift<N> shift, int[] targets) {
-    Candidate<N> best = best(shift, targets, guards.bearable(false));
-    return best == null && shift.share() > policy.band()
-        ? best(shift, targets, guards.bearable(true))
-        : best;
-  }
-
-  /** Of all targets that gain at least half of what the best one does, by rendezvous. */
-  private @Nullable Candidate<N> best(Shift<N> shift, int[] targets, double bearable) {
-    double[] nets = new double[targets.length];
-    double best = 0;
-    for (int i = 0; i < targets.length; i++) {
-      nets[i] = score.net(shift, targets[i], bearable, GOOD * best);
-      best = Math.max(best, nets[i]);
-    }
-    int chosen = -1;
-    double preference = -1;
-    for (int i = 0; i < targets.length; i++) {
-      if (best > 0 && nets[i] >= GOOD * best) {
-        long hashed = hash.applyAsLong(utilisation.node(targets[i]).id());
-        double own =
-            Rendezvous.weightAbove(
-                preference, shift.number(), hashed, utilisation.weight(targets[i]));
-        if (own > preference) {
-          preference = own;
-          chosen = i;
+      double[] nets = new double[cluster.size()];
+      double best = 0;
+      for (int target = 0; target < nets.length; target++) {
+        nets[target] = isPossible(shift, target) ? net(shift, target, best) : 0;
+        best = Math.max(best, nets[target]);
+      }
+      int chosen = -1;
+      double preference = -1;
+      for (int target = 0; target < nets.length; target++) {
+        if (best > 0 && nets[target] >= urgency.goodShare * best) {
+          long hashed = hash.applyAsLong(cluster.node(target).id());
+          double weight =
+              Rendezvous.weightAbove(preference, shift.number(), hashed, cluster.weight(target));
+          if (weight > preference) {
+            preference = weight;
+            chosen = target;
+          }
         }
       }
+      double time = urgency.isRelief() ? 1 + shift.bytes() / MOVE_BYTES : 1;
+      double rank = best * (1 + COMPARABLE * shift.segment().urgency()) / time;
+      return chosen < 0 ? null : new Choice<>(shift, chosen, rank);
     }
-    return chosen < 0 ? null : new Candidate<>(shift, targets[chosen], nets[chosen]);
-  }
 
-  private boolean takeBatch(Candidate<N> first, List<Shift<N>> open) {
-    int target = first.target();
-    ClusterUtilisation.Mark mark = utilisation.mark(target);
-    int before = taken.size();
-    double bytesBefore = bytes;
-    double bytesMax = bytes + BATCH_SECONDS * policy.bandwidthBytesPerSecond();
-    double total = first.net();
-    take(first.shift(), target);
-    for (Candidate<N> next : companions(target, open)) {
-      if (taken.size() - before >= policy.batchMax() || utilisation.own() <= utilisation.mean()) {
-        break;
+    /** The gain less the costs; 0 if the move is ruled out, or cannot be good beside the best. */
+    private double net(Shift<N> shift, int target, double best) {
+      double gain = score.gain(shift, target);
+      if (gain <= 0
+          || gain < urgency.goodShare * best
+          || !hasRoom(shift, target)
+          || guards.ofMove(shift, target) != null) {
+        return 0;
       }
-      double net = score.net(next.shift(), target, guards.bearable(false));
-      if (net > bar / policy.batchMax()
-          && bytes + next.shift().bytes() <= bytesMax
-          && fits(next.shift())) {
-        total += net;
-        take(next.shift(), target);
+      double net = gain - score.costs(shift, target).total();
+      return net > bar / policy.batchMax() ? net : 0;
+    }
+
+    /** Whether the step may have one more move. Urgent roles do not wait for a free slot. */
+    boolean hasRoom(Shift<N> shift, int target) {
+      int sent = perTarget.getOrDefault(cluster.node(target).id(), 0);
+      if (!taken.isEmpty()
+          && cluster.with(target, goal.rivals(), shift.amounts()) > guards.limit(shift, target)) {
+        return false;
       }
-    }
-    List<Explanation<N>> batch = taken.subList(before, taken.size());
-    if (total < bar) {
-      utilisation.restore(mark);
-      bytes = bytesBefore;
-      batch.forEach(explanation -> gone.remove(explanation.move().segment()));
-      batch.clear();
-      return false;
-    }
-    guards.take(target);
-    if (batch.size() > 1) {
-      batch.replaceAll(explanation -> explanation.with(Verdict.TAKEN_IN_BATCH));
-    }
-    return true;
-  }
-
-  private boolean fits(Shift<N> shift) {
-    return pressure.isWithinChurn(taken.size(), bytes + shift.bytes());
-  }
-
-  /** What else might go to the same target, the best first. */
-  private List<Candidate<N>> companions(int target, List<Shift<N>> open) {
-    List<Candidate<N>> companions = new ArrayList<>();
-    double bearable = guards.bearable(false);
-    for (Shift<N> shift : open) {
-      double net = gone.contains(shift.number()) ? 0 : score.net(shift, target, bearable);
-      if (net > 0) {
-        companions.add(new Candidate<>(shift, target, net));
+      if (shift.roleOnly() && urgency.isRelief()) {
+        return true;
       }
+      return sent < policy.batchMax()
+          && (sent > 0
+              || perTarget.size() < pressure.slots()
+              || (shift.roleOnly() && urgency != Urgency.SHED))
+          && policy.transferSeconds(bytes) <= STEP_SECONDS
+          && (urgency.isRelief() || pressure.isWithinChurn(taken.size(), bytes + shift.bytes()));
     }
-    companions.sort(
-        Comparator.<Candidate<N>>comparingDouble(Candidate::net)
-            .reversed()
-            .thenComparingInt(candidate -> candidate.shift().number()));
-    return companions;
-  }
 
-  private void take(Shift<N> shift, int target) {
-    taken.add(score.explanation(shift, target, bar, Verdict.TAKEN));
-    gone.add(shift.number());
-    bytes += shift.bytes();
-    utilisation.shift(target, shift.load(), shift.bytes());
+    /** Each rival is assumed to send the target as much. */
+    private void add(Shift<N> shift, int target) {
+      taken.add(score.explanation(shift, target, bar, Verdict.TAKEN));
+      perTarget.merge(cluster.node(target).id(), 1, Integer::sum);
+      bytes += shift.bytes();
+      marks.push(cluster.mark(target));
+      cluster.shift(target, goal.rivals(), shift);
+    }
   }
 }

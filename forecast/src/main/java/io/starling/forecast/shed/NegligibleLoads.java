@@ -1,5 +1,6 @@
 package io.starling.forecast.shed;
 
+import java.util.Collection;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,12 +17,7 @@ public final class NegligibleLoads {
 
   /** The negligible ones, given each segment's share of its node's load. */
   public static SortedSet<Integer> among(SortedMap<Integer, Double> shares) {
-    return among(shares, 1);
-  }
-
-  /** The same, but together they are also at most half of an excess, as a share of that load. */
-  static SortedSet<Integer> among(SortedMap<Integer, Double> shares, double excess) {
-    double least = smallestThatCounts(shares, Math.min(SHARE, excess / 2));
+    double least = smallestThatCounts(shares.values(), 1);
     TreeSet<Integer> negligible = new TreeSet<>();
     shares.forEach((segment, share) -> {
       if (share < least) {
@@ -31,9 +27,11 @@ public final class NegligibleLoads {
     return negligible;
   }
 
-  private static double smallestThatCounts(SortedMap<Integer, Double> shares, double sumMax) {
+  /** The negligible ones are together also at most half of an excess, as a share of that load. */
+  static double smallestThatCounts(Collection<Double> shares, double excess) {
+    double sumMax = Math.min(SHARE, excess / 2);
     double sum = 0;
-    for (double share : shares.values().stream().sorted().toList()) {
+    for (double share : shares.stream().sorted().toList()) {
       sum += share;
       if (sum > sumMax) {
         return share;

@@ -71,6 +71,12 @@ public final class Outlook {
     return later;
   }
 
+  /** A load with these means as its rates, now and at so many horizons. */
+  ResourceVector replacing(ResourceVector load, int horizons) {
+    return load.withRates(rate -> mean(0, rate.rateIndex()))
+        .withAhead(Prospect.tabulate(horizons, (rate, moment) -> mean(moment, rate.rateIndex())));
+  }
+
   private Outlook add(Outlook other, int sign) {
     int moments = Math.max(moments(), other.moments());
     Outlook sum = new Outlook(new double[moments * RATES], new double[moments * RATES]);

@@ -46,13 +46,8 @@ final class Pressure<N extends Comparable<N>> {
         || (own > mean * (1 + policy.band() / 4) && someoneIsClearlyBelow());
   }
 
-  /** Whether this node, which has begun to shed, is not yet well below its threshold. */
-  boolean goesOn() {
-    return standing.own() > standing.mean() * (1 + policy.band() / 2) || isOver();
-  }
-
   /** Whether there is no time, or no need, to wait whether it lasts. */
-  boolean isCertain() {
+  private boolean isCertain() {
     return lasts() || standing.own() > standing.mean() * (1 + FAR * policy.band());
   }
 
@@ -67,14 +62,19 @@ final class Pressure<N extends Comparable<N>> {
   }
 
   /** The factor by which the latency of earlier moves raises the minimum gain. */
-  double caution() {
+  private double caution() {
     return Math.clamp(2 * past.latencyRise(), 1, CAUTION_MAX);
   }
 
-  /** Why this node may shed nothing, whatever the gain. */
-  Standstill standstill(boolean over, boolean certain) {
+  /**
+   * Why this node may shed nothing, whatever the gain.
+   *
+   * @param hasLarge whether a segment is over its own threshold, which needs no wait
+   */
+  Standstill standstill(Urgency urgency, boolean over, boolean hasLarge) {
     NodeView<N> self = standing.node(standing.self());
-    if (self.distrusted()) {
+    boolean balances = urgency == Urgency.SHED;
+    if (balances && self.distrusted()) {
       return Standstill.SELF_DISTRUSTED;
     }
     if (!self.accepts()) {
@@ -83,13 +83,13 @@ final class Pressure<N extends Comparable<N>> {
     if (!over) {
       return Standstill.NOT_OVER;
     }
-    if (!certain) {
+    if (balances && !hasLarge && !isCertain()) {
       return Standstill.NOT_YET_CERTAIN;
     }
-    if (slots() <= 0) {
+    if (balances && slots() <= 0) {
       return Standstill.MOVES_UNDER_WAY;
     }
-    return isWithinChurn(0, 0) ? Standstill.NONE : Standstill.CHURN_SPENT;
+    return urgency.isRelief() || isWithinChurn(0, 0) ? Standstill.NONE : Standstill.CHURN_SPENT;
   }
 
   /** Moves that this node may begin. */
@@ -117,7 +117,7 @@ final class Pressure<N extends Comparable<N>> {
   private boolean someoneIsClearlyBelow() {
     double below = standing.mean() * (1 - 2 * policy.band());
     for (int i = 0; i < standing.size(); i++) {
-      if (standing.utilisation(i) < below && guards.ofTarget(i) == null) {
+      if (standing.utilisation(i) < below && guards.ofTarget(i, /* roleOnly= */ false) == null) {
         return true;
       }
     }

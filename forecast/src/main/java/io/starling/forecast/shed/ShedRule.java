@@ -72,25 +72,25 @@ public final class ShedRule<N extends Comparable<N>> {
    * @param copies whether copies may move if passing primary roles would help little
    */
   public Decision<N> relieve(View<N> view, ToDoubleFunction<N> bearable, boolean copies) {
-    View<N> present = view.ofThePresent();
-    Decision<N> roles =
-        new ReliefSearch<>(policy, hash, present, filter, bearable).decide(/* roleOnly= */ true);
-    if (!copies || !roles.moves().isEmpty()) {
-      return roles;
-    }
-    Decision<N> whole =
-        new ReliefSearch<>(policy, hash, present, filter, bearable).decide(/* roleOnly= */ false);
-    return whole.moves().isEmpty() && whole.veto() == null ? roles : whole;
+    Goal<N> goal =
+        new Goal<>(
+            Urgency.SATURATION, null, 0, 0, bearable.applyAsDouble(view.self()), bearable, 1);
+    return new MoveSearch<>(policy, hash, view.ofThePresent(), filter, goal.withCopies(copies))
+        .decide();
+  }
+
+  private MoveSearch<N> search(View<N> view) {
+    return new MoveSearch<>(policy, hash, view, filter, Goal.balance(Goal.ALL_MOMENTS));
   }
 
   private Judgement<N> judge(View<N> view) {
     View<N> present = view.ofThePresent();
-    MoveSearch<N> now = new MoveSearch<>(policy, hash, present, filter);
+    MoveSearch<N> now = search(present);
     if (!view.looksAhead() || (now.isBeyondThreshold() && now.isCrowded())) {
       return new Judgement<>(present, now.decide());
     }
     View<N> whole = now.isOver() ? view : view.withoutWaiting(policy);
-    MoveSearch<N> all = new MoveSearch<>(policy, hash, whole, filter);
+    MoveSearch<N> all = search(whole);
     if (now.isOver() || all.isBeyondThreshold()) {
       boolean early = all.isBeyondThreshold() && !now.isBeyondThreshold();
       Decision<N> decision = all.decide().because(now.isOver(), early);
@@ -107,7 +107,6 @@ public final class ShedRule<N extends Comparable<N>> {
    */
   public List<Explanation<N>> explain(View<N> view, int segment) {
     Judgement<N> judgement = judge(view);
-    return new MoveSearch<>(policy, hash, judgement.view(), filter)
-        .explain(segment, judgement.decision());
+    return search(judgement.view()).explain(segment, judgement.decision());
   }
 }

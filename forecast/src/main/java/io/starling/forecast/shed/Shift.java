@@ -39,6 +39,16 @@ final class Shift<N extends Comparable<N>> {
     return new Shift<>(segment, false, segment.demandOn(self), standing);
   }
 
+  static <N extends Comparable<N>> Shift<N> of(
+      Move<N> move, View<N> view, ClusterUtilisation<N> standing) {
+    SegmentView<N> segment =
+        view.segments().stream()
+            .filter(each -> each.segment() == move.segment())
+            .findFirst()
+            .orElseThrow();
+    return new Shift<>(segment, move instanceof Move.PassRole, move.load(segment), standing);
+  }
+
   SegmentView<N> segment() {
     return segment;
   }

@@ -22,15 +22,14 @@ public record Trigger(
   public static <N extends Comparable<N>> Trigger of(
       Policy policy, View<N> view, Decision<N> decision) {
     View<N> judged = decision.early() ? view : view.ofThePresent();
-    ClusterUtilisation<N> cluster = new ClusterUtilisation<>(judged, policy.balanceOn());
+    Goal<N> goal = Goal.balance(Goal.ALL_MOMENTS);
+    ClusterUtilisation<N> cluster = new ClusterUtilisation<>(judged, policy.balanceOn(), goal);
 
     if (decision.early()) {
       return atPeak(Cause.FORECAST, policy.nodeThreshold(), cluster);
     }
-    boolean over =
-        new Pressure<>(
-                policy, judged, cluster, new Guards<>(policy, judged, cluster, MoveFilter.none()))
-            .isOver();
+    Guards<N> guards = new Guards<>(policy, judged, cluster, MoveFilter.none(), goal);
+    boolean over = new Pressure<>(policy, judged, cluster, guards).isOver();
     if (!over && policy.segmentThreshold().isPresent()) {
       return atPeak(Cause.SEGMENT_THRESHOLD, policy.segmentThreshold().getAsDouble(), cluster);
     }

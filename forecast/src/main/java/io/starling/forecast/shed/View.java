@@ -1,5 +1,6 @@
 package io.starling.forecast.shed;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -30,6 +31,33 @@ public record View<N extends Comparable<N>>(
     return new View<>(self, nowMillis, nodes, new LazyList<>(segments), past);
   }
 
+  /** The node that decides. */
+  public NodeView<N> own() {
+    return nodes.stream().filter(node -> node.id().equals(self)).findFirst().orElseThrow();
+  }
+
+  /** The same with the mean rates of outlooks, now and at so many horizons. */
+  public View<N> with(Outlooks<N> outlooks, int horizons) {
+    List<NodeView<N>> estimated = new ArrayList<>(nodes.size());
+    for (NodeView<N> node : nodes) {
+      estimated.add(node.withLoad(outlooks.ofNode(node.id()).replacing(node.load(), horizons)));
+    }
+    Supplier<List<SegmentView<N>>> held =
+        () -> segments.stream().map(each -> estimate(each, outlooks, horizons)).toList();
+    return withLazySegments(self, nowMillis, estimated, held, past);
+  }
+
+  private SegmentView<N> estimate(SegmentView<N> segment, Outlooks<N> outlooks, int horizons) {
+    Outlook here = outlooks.ofMove(segment.segment(), /* roleOnly= */ false);
+    if (!segment.primary().equals(self)) {
+      return segment.withDemand(segment.asPrimary(), here.replacing(segment.asBackup(), horizons));
+    }
+    Outlook asBackup = here.minus(outlooks.ofMove(segment.segment(), /* roleOnly= */ true));
+    return segment.withDemand(
+        here.replacing(segment.asPrimary(), horizons),
+        asBackup.replacing(segment.asBackup(), horizons));
+  }
+
   /** Whether anybody foresees anything. */
   boolean looksAhead() {
     for (NodeView<N> node : nodes) {
@@ -41,7 +69,7 @@ public record View<N extends Comparable<N>>(
   }
 
   /** The same without what is foreseen. */
-  View<N> ofThePresent() {
+  public View<N> ofThePresent() {
     return looksAhead()
         ? new View<>(
             self,

@@ -157,11 +157,8 @@ class OverloadRuleTest {
   void theTailIsStudentsTWithFourDegreesOfFreedom() {
     assertEquals(0.05, Exceedance.probability(-2.132, 2), 1e-4);
     assertEquals(0.99, Exceedance.probability(3.747, 2), 1e-4);
-    double integral = 0;
-    for (int i = 0; i < 100_000; i++) {
-      integral += Exceedance.probability(1 - (i + 0.5) / 1000, 2) / 1000;
-    }
-    assertEquals(integral, Exceedance.expected(1, 2), 1e-4);
+    assertEquals(2.132, Exceedance.quantile(0.95) * Math.sqrt(2), 1e-3);
+    assertEquals(0, Exceedance.quantile(0.5));
   }
 
   @Test

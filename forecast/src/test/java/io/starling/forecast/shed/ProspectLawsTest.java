@@ -96,12 +96,12 @@ class ProspectLawsTest {
     restsIfThereIsRoom(model, model::turn);
   }
 
-  /** Rests after 27 minutes, then makes one last useful move at minute 124. */
+  /** A cluster in which a small gain is left after the first moves. */
   @Example
-  void aMoveThatPassesOnlyTheDecayedMinimumGainIsTheLastOne() {
+  void theDecayingMinimumGainCausesNoMoveInTheLastHours() {
     Play play = new Play(new Model(-11, 5, SMALL, 3, MILD));
     play.minutes(240);
-    assertEquals(240 - 124, play.minutesWithoutMove());
+    assertEquals(240 - 12, play.minutesWithoutMove());
   }
 
   /**

@@ -6,7 +6,7 @@ import java.util.List;
  * A node's estimate of its movable load, now and at its forecast horizons.
  *
  * @param estimates the present first; empty from a release that sends none
- * @param backedOff whether the node treats short changes of its load as noise
+ * @param backedOff set and read only by releases up to 0.4.0
  * @param hasShed whether it gave up segments because of load, so that having few is no reason to
  *     fill it
  * @param stall why it starts no move although it is overloaded; otherwise empty

@@ -52,12 +52,6 @@ class ReactionTest {
     return run.traffic().ledger().roles + run.traffic().ledger().copies;
   }
 
-  private long backedOff() {
-    return cluster.nodes().stream()
-        .filter(node -> run.driver(node.id).balancer.outlook().isBackedOff())
-        .count();
-  }
-
   @Test
   void aLevelShiftIsRelievedWithinSeconds() {
     settle(0.22);
@@ -71,7 +65,7 @@ class ReactionTest {
   }
 
   @Test
-  void nodesBackOffUnderNoiseAndResumeAfterIt() {
+  void noiseCausesFewMovesAndNoneOutlastsIt() {
     settle(0.27);
     SplittableRandom random = new SplittableRandom(1);
     int movesInFirstHour = 0;
@@ -80,10 +74,11 @@ class ReactionTest {
       run(60, segment -> cores[segment.number]);
       movesInFirstHour = minute < 60 ? moves() : movesInFirstHour;
     }
-    assertEquals(4, backedOff());
     assertTrue(moves() - movesInFirstHour < 20, "moves: " + (moves() - movesInFirstHour));
-    run(10 * 3600, segment -> 0.27);
-    assertEquals(0, backedOff());
+    run(2 * 3600, segment -> 0.27);
+    int settled = moves();
+    run(3600, segment -> 0.27);
+    assertEquals(settled, moves());
   }
 
   @Test

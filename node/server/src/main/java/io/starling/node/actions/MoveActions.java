@@ -168,8 +168,7 @@ public final class MoveActions {
                         balancer.policy().balanceOn(),
                         known.segment(),
                         preview.explain(known.segment()))
-                    + RiskText.of(
-                        preview.risks(), balancer.policy(), balancer.outlook().isBackedOff())
+                    + RiskText.of(preview.risks(), balancer.policy())
                     + new CapacityExplanation(controller, preview).explain(known.segment())))
         .orElseGet(() -> new Refused(TOO_EARLY));
   }

@@ -11,7 +11,7 @@ import java.util.Locale;
 final class RiskText {
   private RiskText() {}
 
-  static String of(List<OverloadRisk> risks, Policy policy, boolean backedOff) {
+  static String of(List<OverloadRisk> risks, Policy policy) {
     TextTable table =
         new TextTable(
             "<HORIZON", "<RESOURCE", ">EXPECTED%", ">DEVIATION%", ">PROBABILITY%", "<STATE");
@@ -24,15 +24,12 @@ final class RiskText {
           percent(risk.probability()),
           risk.triggers(policy.confidence()) ? "at risk" : "");
     }
-    return "%nProbability that this node's total load exceeds its %s%% threshold%n%sWith a confidence of %s%%, the node sheds above a probability of %s%%.%n%s"
+    return "%nProbability that this node's total load exceeds its %s%% threshold%n%sWith a confidence of %s%%, the node sheds above a probability of %s%%.%n"
         .formatted(
             percent(policy.nodeThreshold()),
             table,
             percent(policy.confidence()),
-            percent(1 - policy.confidence()),
-            backedOff
-                ? "Backed off: the load is noisy and moves have not helped, so only lasting changes count.\n"
-                : "");
+            percent(1 - policy.confidence()));
   }
 
   private static String percent(double fraction) {

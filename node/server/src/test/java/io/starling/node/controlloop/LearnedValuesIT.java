@@ -25,9 +25,7 @@ class LearnedValuesIT {
             "capacity.copy-bytes-per-second",
             3e6,
             "balance.copy-bytes-per-second",
-            4_194_304.0,
-            "balance.backed-off",
-            1.0);
+            4_194_304.0);
     file.replace(new TreeMap<>(learned));
     try (RealNode node = first.restart()) {
       // The node rewrites the file, because it lacks the other names.

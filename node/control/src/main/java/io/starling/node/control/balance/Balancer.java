@@ -89,7 +89,6 @@ public final class Balancer {
   public void register(LearnedValues learned) {
     state.history.register(learned);
     state.rule.register(learned);
-    state.outlook.register(learned);
     planner.capacity.register(learned);
   }
 
@@ -148,7 +147,9 @@ public final class Balancer {
       long nowNanos,
       long nowMillis) {
     state.observe(around.statuses(), nowNanos, nowMillis);
-    planner.load.observe(around, nowNanos, nowMillis);
+    if (around.report(self).filter(report -> report.leave().isLeaving()).isPresent()) {
+      state.outlook.setHasShed(false);
+    }
     planner.stall.observe(state.needsRelief(around.load(self)), nowNanos);
     followMoves(around, nowNanos, nowMillis);
     planner.spreading.observeHealth(around);
@@ -176,7 +177,7 @@ public final class Balancer {
         .anyMatch(load -> !state.isOverloaded(load) && !load.isSaturated());
   }
 
-  /** What the rules for load made of the last call of {@link #decide}. */
+  /** What the rule for load made of the last call of {@link #decide}. */
   public DecisionRecord latestDecision() {
     return latest;
   }
@@ -359,7 +360,6 @@ public final class Balancer {
   private void completed(
       PendingDecision decision, Configuration now, long nowNanos, long nowMillis) {
     state.unreported.add(decision, state.loadOf(decision.move()), nowNanos);
-    planner.load.completed(decision, nowNanos);
     if (state.isOwn(decision.move()) && !decision.is(MoveKind.SPREAD)) {
       planner.stall.moved(nowNanos);
     }

@@ -10,6 +10,7 @@ import io.starling.forecast.shed.ResourceVector;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.NodeStatus;
+import io.starling.gossip.status.PaceReport;
 import io.starling.gossip.status.Resources;
 import io.starling.node.control.outlook.OutlookTracker;
 import io.starling.node.load.LoadView;
@@ -21,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** What a balancer remembers between decisions. {@link ProjectedCluster} applies it to reports. */
 final class BalancerState {
+  /** Copies get this many times their measured duration: a target takes its sources in turn. */
+  private static final double LEAD_MARGIN = 2;
+
   final NodeId self;
   final Policy policy;
   final List<Duration> horizons;
@@ -32,7 +36,7 @@ final class BalancerState {
   final PendingDecisions pending = new PendingDecisions();
   final UnreportedMoves unreported = new UnreportedMoves();
   final StatusAges ages = new StatusAges();
-  final CalmLoads calm = new CalmLoads();
+  final BackgroundCpu background = new BackgroundCpu();
   final DecisionLog log = new DecisionLog();
 
   BalancerState(NodeId self, Policy policy, List<Duration> horizons, Lessons lessons) {
@@ -49,9 +53,17 @@ final class BalancerState {
   /** Takes the latest reports, and forgets what has expired. */
   void observe(List<NodeStatus> statuses, long nowNanos, long nowMillis) {
     ages.observe(statuses, nowNanos);
-    calm.observe(statuses, nowNanos);
+    background.observe(statuses, nowNanos);
     memory.tick(nowMillis);
     history.tick(nowMillis);
+  }
+
+  /** The horizon within which a forecast must be for copies of this size to start. */
+  int lead(double bytes, BalancerInput around) {
+    double measured =
+        PaceReport.fillRate(around.statuses().stream().map(NodeStatus::report).toList());
+    double slower = Math.max(1, rule.policy().bandwidthBytesPerSecond() / measured);
+    return Math.max(1, rule.overload().momentOf(LEAD_MARGIN * slower * bytes));
   }
 
   /** The estimated load that the target of a move gains. */
@@ -92,6 +104,18 @@ final class BalancerState {
     return isOverloaded(report)
         || (report.isSaturated() && policy.balanceOn().counts(Resource.CPU))
         || !overloadedLoops(report).isEmpty();
+  }
+
+  /** The loops whose requests wait. */
+  List<Integer> saturatedLoops(LoadReport report) {
+    if (!report.isSaturated() || !policy.balanceOn().counts(Resource.CPU)) {
+      return List.of();
+    }
+    List<LoopLoad> loops = report.loops();
+    return IntStream.range(0, loops.size())
+        .filter(loop -> loops.get(loop).latest().saturated() && loops.get(loop).latest().work() > 0)
+        .boxed()
+        .toList();
   }
 
   /** The loops over the threshold, busiest first; none if the node's own figure covers them. */

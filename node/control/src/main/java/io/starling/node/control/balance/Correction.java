@@ -1,7 +1,6 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.growth.SizeForecast;
-import io.starling.forecast.shed.Prospect;
 import io.starling.forecast.shed.ResourceVector;
 import io.starling.storage.id.NodeId;
 
@@ -17,21 +16,5 @@ record Correction(NodeId target, ResourceVector relieved, ResourceVector borne, 
 
   Correction(NodeId target, ResourceVector relieved, ResourceVector borne) {
     this(target, relieved, borne, NO_DATA);
-  }
-
-  /**
-   * Sizes, counts and forecasts show in the next report. Rates and growth take longer.
-   *
-   * @param part of the rates that does not show yet, 0 to 1
-   */
-  Correction ofRates(double part) {
-    return new Correction(
-        target, rates(relieved).times(part), rates(borne).times(part), copy.withBytes(0));
-  }
-
-  private static ResourceVector rates(ResourceVector all) {
-    return ResourceVector.ZERO
-        .withRates(all::get)
-        .withAhead(Prospect.tabulate(all.ahead().moments(), (rate, moment) -> 0));
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.Urgency;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -9,8 +10,8 @@ public final class DecisionCounts {
   private final TreeMap<String, Long> holds = new TreeMap<>();
 
   DecisionCounts() {
-    for (LoadRule rule : LoadRule.values()) {
-      moves.put(rule.label(), 0L);
+    for (Urgency urgency : Urgency.values()) {
+      moves.put(urgency.label(), 0L);
     }
     for (Obstacle obstacle : Obstacle.values()) {
       holds.put(obstacle.hold().label(), 0L);
@@ -19,7 +20,7 @@ public final class DecisionCounts {
 
   synchronized void add(DecisionRecord decision) {
     for (DecisionRecord.Outcome outcome : decision.outcomes()) {
-      moves.merge(outcome.rule().label(), (long) outcome.segments().size(), Long::sum);
+      moves.merge(outcome.urgency().label(), (long) outcome.segments().size(), Long::sum);
     }
     Hold hold = decision.hold();
     if (hold != null) {
@@ -27,12 +28,12 @@ public final class DecisionCounts {
     }
   }
 
-  /** The moves that each rule has chosen. */
+  /** The moves that were chosen at each urgency. */
   public synchronized SortedMap<String, Long> moves() {
     return new TreeMap<>(moves);
   }
 
-  /** The decisions without a move for load, by what held their most urgent rule. */
+  /** The decisions without a move for load, by what held their highest urgency. */
   public synchronized SortedMap<String, Long> holds() {
     return new TreeMap<>(holds);
   }

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 record Hold(Enum<?> cause, int segment, String text, @Nullable Duration left) {
   static final int NO_SEGMENT = -1;
 
-  /** In place of the number of an event loop. */
-  static final int WHOLE_NODE = -1;
-
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -38,13 +34,6 @@ record Hold(Enum<?> cause, int segment, String text, @Nullable Duration left) {
     return decision.moves().isEmpty() && decision.standstill() != Standstill.NOT_OVER
         ? of(decision.standstill())
         : null;
-  }
-
-  /** Why the overload rule found nothing. It sees no excess if all nodes have as much. */
-  static Hold ofOverload(Decision<?> empty) {
-    return empty.standstill() == Standstill.NOTHING_WORTHWHILE && empty.veto() == null
-        ? Obstacle.NO_TARGET.hold()
-        : Objects.requireNonNullElse(of(empty), Obstacle.EVEN.hold());
   }
 
   static Hold of(Standstill standstill) {
@@ -71,9 +60,7 @@ record Hold(Enum<?> cause, int segment, String text, @Nullable Duration left) {
   }
 
   Hold onLoop(int loop) {
-    return loop == WHOLE_NODE
-        ? this
-        : new Hold(cause, segment, "on event loop " + loop + ", " + text, left);
+    return new Hold(cause, segment, "on event loop " + loop + ", " + text, left);
   }
 
   /** The name of its cause in reports and metrics. */

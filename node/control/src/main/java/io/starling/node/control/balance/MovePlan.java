@@ -1,8 +1,10 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Decision;
+import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
 import io.starling.forecast.shed.Move;
+import io.starling.forecast.shed.Urgency;
 import io.starling.forecast.shed.Verdict;
 import io.starling.forecast.shed.Veto;
 import io.starling.storage.id.NodeId;
@@ -18,10 +20,14 @@ final class MovePlan {
   private final List<Candidate> ranked = new ArrayList<>();
   private ProjectedCluster cluster;
   private final List<Ruling> rulings = new ArrayList<>();
-  private Ruling load = Ruling.without(LoadRule.OVERLOAD, null);
+  private final SegmentMemory memory;
+  private final ShedHistory history;
+  private Ruling load = Ruling.without(Urgency.OVERLOAD, null);
 
-  MovePlan(ProjectedCluster cluster) {
+  MovePlan(ProjectedCluster cluster, SegmentMemory memory, ShedHistory history) {
     this.cluster = cluster;
+    this.memory = memory;
+    this.history = history;
   }
 
   /** Appends one rule's candidates, except for segments that something more important needs. */
@@ -39,19 +45,35 @@ final class MovePlan {
     cluster = cluster.with(accepted);
   }
 
-  /** Records what a rule for load has decided, and appends its moves. */
+  /** Records what the rule for load has decided at one urgency, and appends its moves. */
   void offer(Ruling offered) {
     Decision<NodeId> decision = offered.decision();
     Ruling ruling =
-        decision == null || decision.moves().isEmpty() ? offered : trim(offered, decision);
+        decision == null || decision.moves().isEmpty()
+            ? withEndOfHold(offered)
+            : trim(offered, decision);
     rulings.add(ruling);
     load = decision == null ? load : ruling;
-    offer(Candidate.of(ruling.rule().priority, ruling.chosen(), ruling.reason(), cluster));
+    offer(Candidate.of(Priority.of(ruling.urgency()), ruling.chosen(), ruling.reason(), cluster));
+  }
+
+  /** The search knows that a cooldown or the move budget holds, but not until when. */
+  private Ruling withEndOfHold(Ruling ruling) {
+    Hold hold = ruling.hold();
+    long nowMillis = cluster.reported.nowMillis;
+    if (hold != null && hold.cause() == Standstill.CHURN_SPENT) {
+      return ruling.with(hold.lasting(history.windowLeftMillis(nowMillis)));
+    }
+    if (hold != null && hold.cause() == Verdict.SEGMENT_FROZEN) {
+      return ruling.with(
+          hold.lasting(memory.cooldownLeftMillis(hold.segment(), ruling.urgency(), nowMillis)));
+    }
+    return ruling;
   }
 
   /** Drops the moves that are harmful together with earlier ones of their batch. */
   private Ruling trim(Ruling ruling, Decision<NodeId> all) {
-    Priority priority = ruling.rule().priority;
+    Priority priority = Priority.of(ruling.urgency());
     List<Explanation<NodeId>> kept = new ArrayList<>();
     boolean present = priority != Priority.SHED && !all.early();
     ProjectedCluster after = cluster;
@@ -66,10 +88,7 @@ final class MovePlan {
         first = Hold.of(new Veto(each.move().segment(), veto));
       }
     }
-    List<Move<NodeId>> moves = kept.stream().map(Explanation::move).toList();
-    return ruling.with(
-        new Decision<>(all.over(), all.early(), all.standstill(), moves, kept),
-        kept.isEmpty() ? first : null);
+    return ruling.with(all.keeping(kept), kept.isEmpty() ? first : null);
   }
 
   private @Nullable Verdict against(
@@ -115,7 +134,7 @@ final class MovePlan {
     return DecisionRecord.of(rulings, cluster.reported.nowMillis);
   }
 
-  /** A hold of the further rules for load, once one has chosen moves. */
+  /** A hold of the lower urgencies, once one has chosen moves. */
   @Nullable Hold ifLoadMoves() {
     return Obstacle.OUTRANKED.when(movesLoad());
   }

@@ -3,7 +3,10 @@ package io.starling.node.control.balance;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What holds a rule back before or without a search. The names are values of a metric's label. */
+/**
+ * What holds the rule for load back before or without a search. The names are values of a metric's
+ * label.
+ */
 enum Obstacle {
   PAUSED("moves are paused"),
   TOO_FEW_NODES("balancing is suspended: the cluster has fewer nodes than the replication factor"),
@@ -11,8 +14,8 @@ enum Obstacle {
   NO_REPORTS("another node has not reported its load yet"),
   QUOTA_CUT("its CPU quota was cut, and the other nodes may not have reported theirs"),
   REPORTS_LAG("the other nodes' reports may not show the last relief or surge yet"),
-  SATURATION_NEW("its load has just jumped, and averages and reports do not show that yet"),
-  OUTRANKED("a more urgent rule has chosen moves"),
+  LOAD_CHANGED("its load has just changed, and averages and reports do not show that yet"),
+  OUTRANKED("more urgent moves were chosen"),
   MOVES_PENDING("its earlier moves are still in progress"),
   SETTLING("averages still hold the load from before a relief"),
   COPIES_NOT_DUE("no primary role would help enough, and copies are not due yet"),
@@ -22,8 +25,7 @@ enum Obstacle {
   BEING_FILLED("it is being filled, and its CPU load from copying and compiling will pass"),
   FILLING("load balancing waits until an underfilled node is filled, except under overload"),
   BURST("its load has been erratic, so it waits to see whether the overload lasts"),
-  LOAD_FELL("its load has just fallen"),
-  PATIENCE("the overload has not lasted long enough without a move"),
+  PATIENCE("the overload has not lasted long enough"),
   UNMOVABLE(
       "the excess is work that does not move with a segment, such as forwarding, a busy"
           + " connection, copying or garbage collection"),

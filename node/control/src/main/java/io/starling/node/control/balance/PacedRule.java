@@ -1,10 +1,8 @@
 package io.starling.node.control.balance;
 
-import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.OverloadRule;
 import io.starling.forecast.shed.Policy;
-import io.starling.forecast.shed.ShedRule;
 import io.starling.forecast.shed.View;
 import io.starling.forecast.whatif.Timing;
 import io.starling.forecast.whatif.WhatIf;
@@ -36,7 +34,6 @@ final class PacedRule {
 
   private final Policy policy;
   private final List<Duration> foreseen;
-  private ShedRule<NodeId> rule;
   private Policy paced;
   private WhatIf<NodeId> trial;
   private OverloadRule<NodeId> overload;
@@ -46,7 +43,6 @@ final class PacedRule {
   PacedRule(Policy policy, List<Duration> foreseen) {
     this.policy = policy;
     this.foreseen = foreseen;
-    this.rule = new ShedRule<>(policy, NodeId::low);
     this.paced = policy;
     this.overload = new OverloadRule<>(policy, foreseen);
     this.trial = new WhatIf<>(policy, foreseen);
@@ -71,8 +67,6 @@ final class PacedRule {
 
   private void applyRate() {
     paced = policy.withBandwidth(bytes / seconds);
-    rule = new ShedRule<>(paced, NodeId::low);
-
     overload = new OverloadRule<>(paced, foreseen);
     trial = new WhatIf<>(paced, foreseen);
   }
@@ -96,18 +90,9 @@ final class PacedRule {
     }
   }
 
-  ShedRule<NodeId> shed() {
-    return rule;
-  }
-
-  /** The shed rule for CPU alone. */
-  ShedRule<NodeId> relief() {
-    return new ShedRule<>(paced.withBalanceOn(BalanceOn.CPU), NodeId::low);
-  }
-
-  /** The overload rule without forecasts. */
-  OverloadRule<NodeId> presentOverload() {
-    return new OverloadRule<>(paced, List.of());
+  /** With the measured speed. */
+  Policy policy() {
+    return paced;
   }
 
   OverloadRule<NodeId> overload() {

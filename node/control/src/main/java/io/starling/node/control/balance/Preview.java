@@ -4,11 +4,8 @@ import io.starling.forecast.capacity.CapacityPlan;
 import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
-import io.starling.forecast.shed.NodeView;
-import io.starling.forecast.shed.Outlook;
 import io.starling.forecast.shed.OverloadRisk;
-import io.starling.forecast.shed.Prospect;
-import io.starling.forecast.shed.Resource;
+import io.starling.forecast.shed.Urgency;
 import io.starling.forecast.shed.View;
 import io.starling.forecast.whatif.Timing;
 import io.starling.storage.id.NodeId;
@@ -44,7 +41,7 @@ public final class Preview {
     return cluster.view();
   }
 
-  /** What each rule for load makes of it. */
+  /** What the rule for load makes of it. */
   public DecisionRecord record() {
     return suspension == null
         ? plan.record()
@@ -58,7 +55,8 @@ public final class Preview {
     Decision<NodeId> last =
         Objects.requireNonNullElse(
             plan.load().decision(),
-            LoadDecisions.none(/* over= */ false, Decision.Standstill.NOT_OVER));
+            new Decision<>(
+                /* over= */ false, /* early= */ false, Standstill.NOT_OVER, List.of(), List.of()));
     return scored.isEmpty()
         ? last
         : new Decision<>(
@@ -71,33 +69,16 @@ public final class Preview {
 
   /** When each of those moves would start and end, by segment. */
   public SortedMap<Integer, Timing> timings() {
-    View<NodeId> view = view();
-    return state.rule.timings(
-        new View<>(
-            state.self,
-            view.nowMillis(),
-            view.nodes().stream().map(this::withForecast).toList(),
-            view.segments(),
-            view.past()),
-        decision());
-  }
-
-  private NodeView<NodeId> withForecast(NodeView<NodeId> node) {
-    Outlook outlook = cluster.ofNode(node.id());
-    Prospect ahead =
-        Prospect.tabulate(
-            state.horizons.size(),
-            (rate, moment) -> outlook.mean(moment, Resource.RATES.indexOf(rate)));
-    return node.withLoad(node.load().withAhead(ahead));
+    return state.rule.timings(cluster.estimate(Urgency.SHED), decision());
   }
 
   /**
-   * Every possible move of one of this node's segments, with the verdict of the rule that moves it.
-   * If none does, that of the most urgent rule that has a cause, or else that of the last.
+   * Every possible move of one of this node's segments, judged at the urgency that moves it. If
+   * none does, at the highest that has a cause, or else at the lowest.
    */
   public List<Explanation<NodeId>> explain(int segment) {
     return plan.rulings().stream()
-        .filter(ruling -> ruling.hasCause() || ruling.rule() == LoadRule.SHED)
+        .filter(ruling -> ruling.hasCause() || ruling.urgency() == Urgency.SHED)
         .sorted(Comparator.comparing(ruling -> ruling.chosen(segment).isEmpty()))
         .map(ruling -> ruling.explain(segment))
         .filter(moves -> !moves.isEmpty())
@@ -107,7 +88,7 @@ public final class Preview {
 
   /** This node's risk of overload, now and at each horizon. */
   public List<OverloadRisk> risks() {
-    return planner.load.risks(cluster);
+    return cluster.risks();
   }
 
   /** The copies that must leave for space; empty if this node is not forecast to fill. */

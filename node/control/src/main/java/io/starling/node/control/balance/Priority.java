@@ -1,5 +1,7 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.Urgency;
+
 /** Why a move is proposed, most important first. */
 enum Priority {
   /** The segment might not survive the loss of a zone. */
@@ -14,5 +16,9 @@ enum Priority {
   /** Another node has far less than its share of the segments. */
   FILL,
   /** This node is busier than the others. */
-  SHED
+  SHED;
+
+  static Priority of(Urgency urgency) {
+    return urgency.isRelief() ? SATURATION : urgency == Urgency.OVERLOAD ? OVERLOAD : SHED;
+  }
 }

@@ -4,15 +4,16 @@ import io.starling.forecast.capacity.NodeSpace;
 import io.starling.forecast.growth.SizeForecast;
 import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Move.MoveCopy;
-import io.starling.forecast.shed.Move.PassRole;
 import io.starling.forecast.shed.NodeView;
 import io.starling.forecast.shed.Outlook;
 import io.starling.forecast.shed.Outlooks;
+import io.starling.forecast.shed.OverloadRisk;
 import io.starling.forecast.shed.Past;
 import io.starling.forecast.shed.Placement;
 import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.ResourceVector;
 import io.starling.forecast.shed.SegmentView;
+import io.starling.forecast.shed.Urgency;
 import io.starling.forecast.shed.View;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.GrowthReport;
@@ -28,6 +29,7 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,9 +52,6 @@ final class ProjectedCluster implements Outlooks<NodeId> {
   /** As a share of the node's CPU: it does not matter where a smaller forecast load is. */
   private static final double JUMP_MIN = 0.02;
 
-  /** Prices that differ by more are not those of equal work. */
-  private static final double PRICE_RATIO_MAX = 3;
-
   final ReportedCluster reported;
 
   private final BalancerState state;
@@ -63,8 +63,10 @@ final class ProjectedCluster implements Outlooks<NodeId> {
   private final Map<Integer, SegmentLoad> segmentLoads = new LinkedHashMap<>();
   private final Map<Integer, Boolean> repairs = new LinkedHashMap<>();
   private final boolean forecastsSpace;
-  private @Nullable View<NodeId> view;
+  private final Map<Urgency, View<NodeId>> estimates = new EnumMap<>(Urgency.class);
+  private @Nullable List<NodeView<NodeId>> nodes;
   private @Nullable Outlook ownOutlook;
+  private @Nullable List<OverloadRisk> risks;
 
   /**
    * @param structural the placements that replica counts and departures require
@@ -182,7 +184,7 @@ final class ProjectedCluster implements Outlooks<NodeId> {
   PendingDecision decision(Move<NodeId> move, Duration extraTime) {
     Configuration known = configuration(move.segment());
     SegmentLoad measured = segmentLoad(move.segment());
-    ResourceVector load = move.load(segment(known, measured));
+    ResourceVector load = move.load(segment(known, measured, Urgency.SHED));
     return new PendingDecision(
         move,
         known,
@@ -198,31 +200,56 @@ final class ProjectedCluster implements Outlooks<NodeId> {
         PendingDecision.limit(move, reported.nowNanos + extraTime.toNanos()));
   }
 
-  /** The present loads: smoothed, or at their long-term levels while this node has backed off. */
+  /** The present loads after all moves. */
   View<NodeId> view() {
-    if (view == null) {
-      view = View.withLazySegments(state.self, reported.nowMillis, nodes(), this::segments, past);
-    }
-    return view;
+    return estimate(Urgency.SHED).ofThePresent();
   }
 
   /**
-   * The view for relieving overload. Fills, rollbacks and old refusals by healthy nodes do not
-   * count in it.
+   * Every node and this node's segments, now and at each horizon. The urgency decides which earlier
+   * moves and refusals count. For balance, the load that is on its way counts as gone.
    */
-  View<NodeId> overloadView() {
-    return View.withLazySegments(
-        state.self,
-        reported.nowMillis,
-        view().nodes(),
-        () ->
-            view().segments().stream()
-                .map(each ->
-                    each.withHistory(
-                        state.memory.pastMovesUnderOverload(each.segment()),
-                        refusalsUnderOverload(each.segment())))
-                .toList(),
-        past);
+  View<NodeId> estimate(Urgency urgency) {
+    return estimates.computeIfAbsent(
+        urgency,
+        _ -> {
+          View<NodeId> all =
+              View.withLazySegments(
+                      state.self, reported.nowMillis, nodes(), () -> segments(urgency), past)
+                  .with(this, state.horizons.size());
+          return urgency == Urgency.SHED && !moves.isEmpty() ? withoutTransit(all) : all;
+        });
+  }
+
+  private View<NodeId> withoutTransit(View<NodeId> all) {
+    Outlook left = ofNode(state.self).minus(inTransit());
+    ResourceVector load =
+        all.own().load().withRates(rate -> left.mean(0, Resource.RATES.indexOf(rate)));
+    List<NodeView<NodeId>> changed = new ArrayList<>(all.nodes());
+    changed.set(reported.topology.indexOf(state.self), all.own().withLoad(load));
+    return new View<>(state.self, reported.nowMillis, changed, all.segments(), past);
+  }
+
+  /** This node's risk of overload, now and at each horizon. */
+  List<OverloadRisk> risks() {
+    if (risks == null) {
+      risks = state.rule.overload().risks(ownCapacity(), ofNode(state.self));
+    }
+    return risks;
+  }
+
+  /** A forecast counts only if it clearly differs from the present, which is better known. */
+  boolean isAtRisk(int moment) {
+    OverloadRisk risk = risks().get(moment);
+    double now = ofNode(state.self).mean(0, Resource.RATES.indexOf(risk.resource()));
+    return risk.triggers(state.policy.confidence())
+        && (moment == 0
+            || risk.utilisation()
+                > now / ownCapacity().get(risk.resource()) * (1 + state.policy.band()));
+  }
+
+  boolean isAtRisk() {
+    return IntStream.range(0, risks().size()).anyMatch(this::isAtRisk);
   }
 
   List<NodeId> refusalsUnderOverload(int segment) {
@@ -239,13 +266,15 @@ final class ProjectedCluster implements Outlooks<NodeId> {
   }
 
   private List<NodeView<NodeId>> nodes() {
-    Set<NodeId> targets = new TreeSet<>();
-    moves().forEach(move -> targets.add(move.target()));
-    List<NodeView<NodeId>> nodes = reported.nodes(state, targets.size());
-    completed.forEach(move -> apply(move.correction(reported.nowNanos), nodes));
-    moves().forEach(move -> apply(move.correction(), nodes));
-    if (state.outlook.isBackedOff()) {
-      nodes.replaceAll(node -> node.withLoad(atLevel(node.load(), ofNode(node.id()))));
+    if (nodes == null) {
+      Set<NodeId> targets = new TreeSet<>();
+      moves().forEach(move -> targets.add(move.target()));
+      List<NodeView<NodeId>> all = reported.nodes(state, targets.size());
+      completed.stream()
+          .filter(move -> !move.isInSizes(reported.nowNanos))
+          .forEach(move -> apply(move.decision().correction(), all));
+      moves().forEach(move -> apply(move.correction(), all));
+      nodes = all;
     }
     return nodes;
   }
@@ -260,19 +289,18 @@ final class ProjectedCluster implements Outlooks<NodeId> {
     }
   }
 
-  private List<SegmentView<NodeId>> segments() {
+  private List<SegmentView<NodeId>> segments(Urgency urgency) {
     List<SegmentView<NodeId>> segments = new ArrayList<>();
     for (SegmentLoad load : input().own().segments()) {
       Configuration known = input().configurations().get(load.segment());
       if (known != null && known.hasMember(state.self)) {
-        SegmentView<NodeId> segment = segment(known, load);
-        segments.add(state.outlook.isBackedOff() ? atLevel(segment) : segment);
+        segments.add(segment(known, load, urgency));
       }
     }
     return segments;
   }
 
-  private SegmentView<NodeId> segment(Configuration known, SegmentLoad load) {
+  private SegmentView<NodeId> segment(Configuration known, SegmentLoad load, Urgency urgency) {
     List<NodeId> inSync =
         known.primary().equals(state.self)
             ? input().equalMembers().getOrDefault(load.segment(), List.of())
@@ -287,32 +315,24 @@ final class ProjectedCluster implements Outlooks<NodeId> {
         LoadView.asBackup(load),
         load.bytes(),
         load.keyShares().hottest(),
-        state.memory.pastMoves(load.segment()),
-        state.memory.refusedBy(load.segment()),
+        state.memory.pastMoves(load.segment(), urgency, reported.nowMillis),
+        urgency == Urgency.SHED
+            ? state.memory.refusedBy(load.segment())
+            : refusalsUnderOverload(load.segment()),
         load.coAccessed(),
         load.urgency());
-  }
-
-  private SegmentView<NodeId> atLevel(SegmentView<NodeId> segment) {
-    return segment.withDemand(
-        atLevel(segment.asPrimary(), state.outlook.of(segment.segment(), /* asBackup= */ false)),
-        atLevel(segment.asBackup(), state.outlook.of(segment.segment(), /* asBackup= */ true)));
-  }
-
-  private static ResourceVector atLevel(ResourceVector load, Outlook outlook) {
-    return load.withRates(rate -> outlook.mean(0, Resource.RATES.indexOf(rate)));
   }
 
   @Override
   public Outlook ofNode(NodeId node) {
     Outlook load = node.equals(state.self) ? ofSelf() : ofPeer(node);
-    double background = state.calm.backgroundCores(node);
+    double background = state.background.cores(node);
     return background == 0
         ? load
         : load.plus(Outlook.of(new ResourceVector(background, 0, 0, 0, 0)));
   }
 
-  /** A copy in transit still loads its source until the horizon of its duration. */
+  /** A copy in transit, or a fill, still loads its source until the horizon of its duration. */
   private Outlook ofSelf() {
     if (ownOutlook != null) {
       return ownOutlook;
@@ -320,11 +340,8 @@ final class ProjectedCluster implements Outlooks<NodeId> {
     Outlook load = state.outlook.total();
     for (PendingDecision decision : moves()) {
       if (isStillMeasured(decision)) {
-        int arrival =
-            decision.move() instanceof PassRole
-                ? 0
-                : Math.max(1, state.rule.overload().momentOf(decision.bytes()));
-        load = load.minus(state.loadOf(decision.move()).from(arrival));
+        int arrival = Math.max(1, state.rule.overload().momentOf(decision.bytes()));
+        load = load.minus(state.loadOf(decision.move()).from(takesTime(decision) ? arrival : 0));
       }
     }
     for (Completed move : completed) {
@@ -336,8 +353,12 @@ final class ProjectedCluster implements Outlooks<NodeId> {
     return load;
   }
 
+  private static boolean takesTime(PendingDecision decision) {
+    return decision.move() instanceof MoveCopy || decision.is(MoveKind.SPREAD);
+  }
+
   private Outlook ofPeer(NodeId node) {
-    Outlook load = ReportedOutlook.decode(report(node), state.horizons);
+    Outlook load = ReportedOutlook.decode(report(node), state.horizons, state.outlook.workPrice());
     for (PendingDecision decision : moves()) {
       if (decision.target().equals(node)) {
         load = load.plus(state.loadOf(decision.move()));
@@ -377,7 +398,7 @@ final class ProjectedCluster implements Outlooks<NodeId> {
       double then = load.mean(moment, 0);
       if (then > 2 * load.mean(0, 0)
           && then > JUMP_MIN * own
-          && (forecastCores(move.to(), moment) + then) * own
+          && (ofNode(move.to()).mean(moment, 0) + then) * own
               > ofNode(state.self).mean(moment, 0) * target) {
         return true;
       }
@@ -385,27 +406,10 @@ final class ProjectedCluster implements Outlooks<NodeId> {
     return false;
   }
 
-  /**
-   * A node's cores, with the rise that it has reported at this node's prices. Equal nodes learn
-   * marginal costs that differ twofold, depending on how busy they have been.
-   */
-  double forecastCores(NodeId node, int moment) {
-    double cores = ofNode(node).mean(moment, 0);
-    double ownPrice = state.outlook.workPrice();
-    double itsPrice = report(node).outlook().workPrice();
-    if (node.equals(state.self) || ownPrice <= 0 || itsPrice <= 0) {
-      return cores;
-    }
-    Outlook reported = ReportedOutlook.decode(report(node), state.horizons);
-    double rise = Math.max(0, reported.mean(moment, 0) - reported.mean(0, 0));
-    return cores
-        + rise * (Math.clamp(ownPrice / itsPrice, 1 / PRICE_RATIO_MAX, PRICE_RATIO_MAX) - 1);
-  }
-
   @Override
   public Outlook inTransit() {
     return moves().stream()
-        .filter(decision -> decision.move() instanceof MoveCopy && isStillMeasured(decision))
+        .filter(decision -> takesTime(decision) && isStillMeasured(decision))
         .map(decision -> state.loadOf(decision.move()))
         .reduce(Outlook.ZERO, Outlook::plus);
   }
@@ -450,7 +454,8 @@ final class ProjectedCluster implements Outlooks<NodeId> {
     }
     for (Completed move : completed) {
       if (move.decision().target().equals(node)) {
-        inbound = inbound.plus(move.correction(reported.nowNanos).copy());
+        SizeForecast copy = move.decision().correction().copy();
+        inbound = inbound.plus(move.isInSizes(reported.nowNanos) ? copy.withBytes(0) : copy);
       }
     }
     // The reserve holds the copies of all senders, once the target has granted them.

@@ -7,6 +7,7 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.OptionalInt;
 
 /** Why a decision was made, in one sentence for operators. It never contains users' text. */
 public record Reason(Kind kind, String sentence) {
@@ -58,6 +59,18 @@ public record Reason(Kind kind, String sentence) {
                     : "is forecast to reach " + used + " within " + time(risk.horizon()),
                 percent(risk.threshold()),
                 Math.round(100 * risk.probability())));
+  }
+
+  static Reason ofSaturation(NodeId node, OptionalInt loop) {
+    String where = loop.isPresent() ? "Event loop " + loop.getAsInt() + " on node " : "Node ";
+    return new Reason(Kind.LOAD, where + node + " is at its CPU limit, and requests are waiting.");
+  }
+
+  static Reason ofLoop(NodeId node, int loop, double utilisation, double threshold) {
+    return new Reason(
+        Kind.LOAD,
+        "Event loop %d on node %s is at %s, over the %s threshold."
+            .formatted(loop, node, percent(utilisation), percent(threshold)));
   }
 
   /** Describes a surge that a node shares although it is forecast to stay below its threshold. */

@@ -11,7 +11,7 @@ final class Relapses {
   private static final double FREE = 2;
 
   private static final double COUNT_MAX = 7;
-  private static final Duration FORGOTTEN_AFTER = Duration.ofHours(1);
+  private static final Duration FORGOTTEN_AFTER = Duration.ofHours(4);
 
   private final Duration patience;
   private double count;

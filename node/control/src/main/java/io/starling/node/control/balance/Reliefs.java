@@ -15,12 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's moves of {@link Priority#SATURATION} that are in progress. */
 final class Reliefs {
-  /**
-   * For this long, averages still hold the load from before a relief, and CPU use holds the
-   * compiling that followed it. Only saturation is reason enough to move more.
-   */
-  static final Duration SETTLING = Duration.ofMinutes(1);
-
   /** Of a saturated loop's work. */
   private static final double WHOLE_STEP_MIN = 0.45;
 
@@ -137,13 +131,9 @@ final class Reliefs {
   }
 
   /** A hold after any relief of one of this node's segments, from or to any member. */
-  @Nullable Hold afterAnyRelief(long nowMillis) {
+  @Nullable Hold afterAnyRelief(Duration time, long nowMillis) {
     return Obstacle.SETTLING.lasting(
-        MILLISECONDS.toNanos(memory.millisLeftAfterRelief(SETTLING, nowMillis)));
-  }
-
-  @Nullable Hold whileRolesPass() {
-    return Obstacle.MOVES_PENDING.when(pending.values().stream().anyMatch(Reliefs::passesRole));
+        MILLISECONDS.toNanos(memory.millisLeftAfterRelief(time, nowMillis)));
   }
 
   /** Whether copies that this node has chosen are on their way. */
@@ -152,10 +142,14 @@ final class Reliefs {
   }
 
   /** A hold while the backlog of moved load may remain, and reports may not show the move. */
-  @Nullable Hold untilReported(ReportedCluster reported) {
+  @Nullable Hold untilReported(ProjectedCluster cluster) {
+    ReportedCluster reported = cluster.reported;
+    long arrivalMillis = millisLeftAfterArrival(Duration.ofNanos(reported.gossipNanos()), cluster);
     return Obstacle.REPORTS_LAG.lasting(
-        leftAfterChange(
-            lastStepWasSmall ? SMALL_STEP_WAIT_NANOS : reported.gossipNanos(), reported));
+        Math.max(
+            leftAfterChange(
+                lastStepWasSmall ? SMALL_STEP_WAIT_NANOS : reported.gossipNanos(), reported),
+            MILLISECONDS.toNanos(arrivalMillis)));
   }
 
   private long leftAfterChange(long nanos, ReportedCluster reported) {

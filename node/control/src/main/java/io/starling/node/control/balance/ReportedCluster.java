@@ -82,6 +82,11 @@ final class ReportedCluster {
     return report(last);
   }
 
+  /** The number of nodes at which requests wait. */
+  int saturatedNodes() {
+    return (int) reports.stream().filter(report -> report.load().isSaturated()).count();
+  }
+
   /** Whether a peer's report is too old to rely on. */
   boolean isSilent(NodeId peer, BalancerState state) {
     return state.ages.isOlder(peer, nowNanos, SILENCE_NANOS);
@@ -98,7 +103,7 @@ final class ReportedCluster {
   }
 
   /**
-   * The nodes with their smoothed loads. Disk capacity is segment data plus free space, since no
+   * The nodes with their reported loads. Disk capacity is segment data plus free space, since no
    * move can remove other files.
    *
    * @param movesOut the number of nodes that this node is moving segments to
@@ -117,7 +122,7 @@ final class ReportedCluster {
               peer.id(),
               peer.zone(),
               loads.capacity(report).with(Resource.DISK, data + free),
-              state.calm.take(peer.id(), loads.load(report).with(Resource.DISK, data), nowNanos),
+              loads.load(report).with(Resource.DISK, data),
               report.reserve().freeBytes(),
               peer.stays(),
               report.load().loopLagMillis() > LAG_MILLIS_MAX

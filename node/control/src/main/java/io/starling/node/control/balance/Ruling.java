@@ -3,69 +3,79 @@ package io.starling.node.control.balance;
 import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
-import io.starling.forecast.shed.OverloadRisk;
+import io.starling.forecast.shed.MoveSearch;
 import io.starling.forecast.shed.Resource;
+import io.starling.forecast.shed.Urgency;
 import io.starling.forecast.shed.Verdict;
 import io.starling.forecast.shed.Veto;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one rule for load made of one decision: it chose moves, was held, or had no cause.
+ * What the rule for load made of one urgency: it chose moves, was held, or had no cause.
  *
- * @param decision null unless the rule chose moves, or judged whether this node is too busy
+ * @param decision null unless it searched
  * @param resource the one that caused the moves
- * @param hold null if the rule chose moves or had no cause
- * @param judge gives every move of a segment, judged by this rule on the inputs that it had
+ * @param hold null if it chose moves or had no cause
+ * @param judge gives every move of a segment, judged by the search of this ruling
  */
 record Ruling(
-    LoadRule rule,
+    Urgency urgency,
     @Nullable Decision<NodeId> decision,
     Reason reason,
     Resource resource,
     @Nullable Hold hold,
     IntFunction<List<Explanation<NodeId>>> judge) {
 
-  /** Of a rule that was held, or with null, that had no cause. */
-  static Ruling without(LoadRule rule, @Nullable Hold hold) {
-    return new Ruling(rule, null, Reason.NONE, Resource.PRESENCE, hold, segment -> List.of());
-  }
-
-  /** The result of a search. */
-  static Ruling of(LoadRule rule, Decision<NodeId> decision, Reason reason, Resource resource) {
-    return new Ruling(rule, decision, reason, resource, Hold.of(decision), segment -> List.of());
-  }
-
-  /** The result of the overload rule. */
-  static Ruling ofRisk(LoadRule rule, Decision<NodeId> decision, NodeId self, OverloadRisk risk) {
-    return decision.moves().isEmpty()
-        ? of(rule, decision, Reason.NONE, risk.resource()).with(Hold.ofOverload(decision))
-        : of(rule, decision, Reason.of(self, risk), risk.resource());
+  /** Of an urgency that was held, or with null, that had no cause. */
+  static Ruling without(Urgency urgency, @Nullable Hold hold) {
+    return new Ruling(urgency, null, Reason.NONE, Resource.PRESENCE, hold, _ -> List.of());
   }
 
   /**
-   * Of a relief that found nothing.
+   * Searches, unless a wait holds.
    *
-   * @param ofCopies what kept copies out of the search, if anything
+   * @param ofCopies what keeps copies out of the search, if anything
    */
-  static Ruling fruitless(LoadRule rule, Decision<NodeId> empty, @Nullable Hold ofCopies) {
-    Veto veto = empty.veto();
-    boolean rolesHelpLittle = veto == null || veto.verdict() == Verdict.BELOW_BAR;
-    return without(rule, ofCopies != null && rolesHelpLittle ? ofCopies : Hold.of(empty));
+  static Ruling of(
+      Urgency urgency,
+      @Nullable Hold wait,
+      @Nullable Hold ofCopies,
+      Supplier<MoveSearch<NodeId>> search,
+      Reason reason,
+      Resource resource) {
+    Decision<NodeId> decision = wait == null ? search.get().decide() : null;
+    Hold hold = decision == null ? wait : holdOf(decision, ofCopies);
+    IntFunction<List<Explanation<NodeId>>> judge =
+        segment -> search.get().explain(segment, search.get().decide());
+    return new Ruling(urgency, decision, reason, resource, hold, judge);
   }
 
-  Ruling judgedBy(IntFunction<List<Explanation<NodeId>>> other) {
-    return new Ruling(rule, decision, reason, resource, hold, other);
+  private static @Nullable Hold holdOf(Decision<NodeId> decision, @Nullable Hold ofCopies) {
+    if (decision.standstill() != Standstill.NOTHING_WORTHWHILE) {
+      return Hold.of(decision);
+    }
+    Veto veto = decision.veto();
+    boolean rolesHelpLittle =
+        veto == null || veto.verdict() == Verdict.BELOW_BAR || veto.verdict() == Verdict.RULE_WAITS;
+    return Hold.first(
+        rolesHelpLittle ? ofCopies : null,
+        veto == null ? Obstacle.NO_TARGET.hold() : Hold.of(veto));
   }
 
   Ruling with(Decision<NodeId> otherDecision, @Nullable Hold otherHold) {
-    return new Ruling(rule, otherDecision, reason, resource, otherHold, judge);
+    return new Ruling(urgency, otherDecision, reason, resource, otherHold, judge);
   }
 
   Ruling with(@Nullable Hold other) {
-    return new Ruling(rule, decision, reason, resource, other, judge);
+    return new Ruling(urgency, decision, reason, resource, other, judge);
+  }
+
+  Ruling because(Reason otherReason, Resource otherResource) {
+    return new Ruling(urgency, decision, otherReason, otherResource, hold, judge);
   }
 
   /** The moves, best first. */
@@ -93,9 +103,6 @@ record Ruling(
     }
     if (judged.verdict() != Verdict.TAKEN && judged.verdict() != Verdict.TAKEN_IN_BATCH) {
       return judged;
-    }
-    if (hold != null && hold.cause() == Standstill.BACKED_OFF) {
-      return judged.with(Verdict.BACKED_OFF);
     }
     if (hold != null
         && hold.cause() instanceof Verdict veto

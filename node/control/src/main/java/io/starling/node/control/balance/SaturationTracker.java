@@ -91,11 +91,6 @@ final class SaturationTracker {
     return rising ? nowNanos + LASTING_NANOS - atNanos : 0;
   }
 
-  /** The time until {@link #isLasting}. */
-  long untilLastingNanos() {
-    return LASTING_NANOS - lastedNanos();
-  }
-
   private long lastedNanos() {
     return span == null || span.loadNanos == null ? 0 : nowNanos - span.loadNanos;
   }

@@ -1,6 +1,7 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.PastMoves;
+import io.starling.forecast.shed.Urgency;
 import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -110,12 +111,25 @@ final class SegmentMemory {
         cooldownMillis, STAY.toMillis() << Math.max(0, reliefs(segment, nowMillis) - 1));
   }
 
-  /** What is left of the cooldown that binds the rules of a priority. */
-  long cooldownLeftMillis(int segment, Priority priority, long nowMillis) {
+  /** What is left of the cooldown that binds an urgency. */
+  long cooldownLeftMillis(int segment, Urgency urgency, long nowMillis) {
     return millisLeft(
-        (priority == Priority.SHED ? moves : bindingMoves).getOrDefault(segment, PastMoves.NONE),
-        priority == Priority.SATURATION ? stayMillis(segment, nowMillis) : cooldownMillis,
+        (urgency == Urgency.SHED ? moves : bindingMoves).getOrDefault(segment, PastMoves.NONE),
+        urgency.isRelief() ? stayMillis(segment, nowMillis) : cooldownMillis,
         nowMillis);
+  }
+
+  /** The earlier moves that count at an urgency. Only for balance does their number matter. */
+  PastMoves pastMoves(int segment, Urgency urgency, long nowMillis) {
+    PastMoves binding = pastMovesUnderOverload(segment);
+    return switch (urgency) {
+      case SATURATION, SURGE ->
+          isFrozenUnderSaturation(segment, nowMillis)
+              ? new PastMoves(nowMillis, 1)
+              : PastMoves.NONE;
+      case OVERLOAD -> new PastMoves(binding.lastMillis(), Math.min(1, binding.times()));
+      case SHED -> pastMoves(segment);
+    };
   }
 
   /** A segment has moved without regard to its load, so an overload may move it again. */

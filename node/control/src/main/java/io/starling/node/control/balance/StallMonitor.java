@@ -18,7 +18,6 @@ final class StallMonitor {
   private boolean overloaded;
   private boolean failing;
   private long sinceNanos;
-  private long attemptedNanos;
   private long explainedNanos;
   private @Nullable Long loggedNanos;
   private String reason = "";
@@ -38,7 +37,6 @@ final class StallMonitor {
 
   /** A move for load has started. After a failed one, only its completion ends the stall. */
   void attempted(long nowNanos) {
-    attemptedNanos = nowNanos;
     if (!failing) {
       moved(nowNanos);
     }
@@ -51,18 +49,9 @@ final class StallMonitor {
   /** A move has taken load off this node. */
   void moved(long nowNanos) {
     failing = false;
-    attemptedNanos = nowNanos;
     sinceNanos = nowNanos;
     reason = "";
     logged = "";
-  }
-
-  /** Under bursty load, an overload is first given more time to pass. */
-  @Nullable Hold untilLastResort(long nowNanos) {
-    Duration patience = state.outlook.isBursty() ? LoadDecisions.BURST : PATIENCE;
-    return overloaded
-        ? Obstacle.PATIENCE.lasting(patience.toNanos() - (nowNanos - attemptedNanos))
-        : Obstacle.PATIENCE.hold();
   }
 
   /**

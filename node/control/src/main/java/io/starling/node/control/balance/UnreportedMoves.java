@@ -7,8 +7,8 @@ import java.util.List;
 
 /** The completed moves of this node that status reports do not fully reflect yet. */
 final class UnreportedMoves {
-  /** Smoothed rates and growth forecasts include a move after this time. */
-  static final Duration REPORT_DELAY = CalmLoads.TIME.multipliedBy(2);
+  /** Averages and growth forecasts include a move after this time. */
+  static final Duration REPORT_DELAY = Duration.ofSeconds(40);
 
   /** Sizes and counts include it after this time. */
   static final Duration SIZE_DELAY = Duration.ofSeconds(3);
@@ -22,14 +22,8 @@ final class UnreportedMoves {
    * @param outlook the load that moved, as this node last estimated it
    */
   record Completed(PendingDecision decision, Outlook outlook, long atNanos) {
-    /** Fades as the smoothed loads take the move in, so that it never counts twice. */
-    Correction correction(long nowNanos) {
-      double reportedNanos = (double) (nowNanos - atNanos - SIZE_DELAY.toNanos());
-      return reportedNanos < 0
-          ? decision.correction()
-          : decision
-              .correction()
-              .ofRates(StrictMath.exp(-reportedNanos / CalmLoads.TIME.toNanos()));
+    boolean isInSizes(long nowNanos) {
+      return nowNanos - atNanos >= SIZE_DELAY.toNanos();
     }
 
     boolean isInOutlooks(long nowNanos) {

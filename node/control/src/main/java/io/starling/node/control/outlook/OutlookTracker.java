@@ -6,7 +6,6 @@ import io.starling.forecast.model.ShortTermModel.Prediction;
 import io.starling.forecast.shed.Outlook;
 import io.starling.gossip.status.LoadOutlook;
 import io.starling.gossip.status.Resources;
-import io.starling.node.control.learned.LearnedValues;
 import io.starling.node.load.Demand;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.load.SegmentUse;
@@ -21,25 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the load of this node and its segments. The present level is the mean since the last
- * level shift, over at most 20 seconds, or two hours while the node has backed off. The node's
- * total is the sum over its segments, so a move shows in it at once.
+ * level shift, over at most 20 seconds. The node's total is the sum over its segments, so a move
+ * shows in it at once.
  */
 public final class OutlookTracker {
   private static final double WINDOW_SECONDS = 20;
-  private static final double BACKED_OFF_WINDOW_SECONDS = 7_200;
-  private static final double VARIANCE_SECONDS = 120;
 
   /** Rates are incomplete for this long after a segment has changed its role. */
   private static final double WARM_UP_SECONDS = 3;
 
   /** Measured rates are five-second averages, and need this long to arrive at a new level. */
   private static final double SETTLING_SECONDS = 10;
-
-  /** A back-off ends when the noise falls to this fraction of what starts it. */
-  private static final double HYSTERESIS = 0.3;
-
-  /** Below this utilisation, noise is compared with it instead of the level. */
-  private static final double IDLE = 0.2;
 
   /** In cores; about ten reads a second. Less work has no meaningful price. */
   private static final double WORK_MIN = 1e-4;
@@ -48,13 +39,12 @@ public final class OutlookTracker {
 
   private final List<Duration> horizons;
   private final RateStatistics[] statistics = new RateStatistics[RATES];
-  private final double[] varianceScales = new double[RATES];
-  private final double[] errorScales = new double[RATES];
   private @Nullable Segment[] byNumber = new @Nullable Segment[0];
   private List<Segment> segments = List.of();
   private Resources capacity = Resources.NONE;
   private Outlook total = Outlook.ZERO;
-  private boolean backedOff;
+  private double workPrice;
+  private double sinceShiftSeconds = Double.POSITIVE_INFINITY;
   private boolean hasShed;
   private boolean dropped;
   private @Nullable Duration untilEvent;
@@ -160,18 +150,17 @@ public final class OutlookTracker {
     this.updatedNanos = nowNanos;
     this.capacity = capacity;
     retain(loads);
-    boolean shifted = detectShift(loads, seconds) || (dropped && !backedOff);
+    boolean shifted = detectShift(loads, seconds) || dropped;
     dropped = false;
-    double window = backedOff ? BACKED_OFF_WINDOW_SECONDS : WINDOW_SECONDS;
+    sinceShiftSeconds = shifted ? 0 : sinceShiftSeconds + seconds;
     for (int i = 0; i < loads.size(); i++) {
       Segment segment = segments.get(i);
-      segment.age = shifted ? -SETTLING_SECONDS : Math.min(window, segment.age + seconds);
+      segment.age = shifted ? -SETTLING_SECONDS : Math.min(WINDOW_SECONDS, segment.age + seconds);
       segment.measuredSeconds += seconds;
       double weight = seconds / Math.max(seconds, segment.age);
-      double varianceWeight = seconds / Math.max(VARIANCE_SECONDS, segment.age);
       Resources asBackup = loads.get(i).recent().asBackup();
       for (int rate = 0; rate < RATES; rate++) {
-        segment.rates[rate].average(amount(asBackup, rate), weight, varianceWeight);
+        segment.rates[rate].average(amount(asBackup, rate), weight);
       }
       Demand demand = loads.get(i).recent().demand();
       segment.reads += weight * (demand.reads() - segment.reads);
@@ -189,8 +178,8 @@ public final class OutlookTracker {
       untilCheckpoint = RateStatistics.CHECKPOINT_SECONDS;
       checkpoint();
     }
-    calibrate();
     total = sum(segments, /* asBackup= */ false);
+    workPrice = price();
   }
 
   /** A steady load has ended: the levels begin anew with the next measurement. */
@@ -233,18 +222,9 @@ public final class OutlookTracker {
     return segment != null && segment.primary == primary;
   }
 
-  /** Keeps the back-off across restarts. */
-  public void register(LearnedValues learned) {
-    learned.register(
-        "balance.backed-off", 0, 1, () -> backedOff ? 1 : 0, saved -> backedOff = saved > 0);
-  }
-
-  public boolean isBackedOff() {
-    return backedOff;
-  }
-
-  public void setBackedOff(boolean backedOff) {
-    this.backedOff = backedOff;
+  /** Whether the level of a rate has shifted within this time. */
+  public boolean hasShiftedWithin(Duration time) {
+    return sinceShiftSeconds < (double) time.toSeconds();
   }
 
   /** Whether a jump of the load within the last hour was over in less than a minute. */
@@ -257,41 +237,6 @@ public final class OutlookTracker {
     return false;
   }
 
-  /** Whether the load has been observed for long enough for {@link #isNoisy}. */
-  public boolean knowsNoise() {
-    return statistics[0].isKnown();
-  }
-
-  /**
-   * Whether the busiest rate keeps changing by more than a fraction of its level, and changing
-   * back.
-   */
-  public boolean isNoisy(double band) {
-    int busiest = 0;
-    for (int rate = 1; rate < RATES; rate++) {
-      if (amount(capacity, rate) > 0
-          && total.mean(0, rate) * amount(capacity, busiest)
-              > total.mean(0, busiest) * amount(capacity, rate)) {
-        busiest = rate;
-      }
-    }
-    return statistics[busiest].isNoisy(
-        band * Math.max(total.mean(0, busiest), IDLE * amount(capacity, busiest)),
-        backedOff ? HYSTERESIS : 1);
-  }
-
-  /** The standard error of the total's level of a rate, if changes within minutes are noise. */
-  public double standardError(int rate) {
-    double squares = 0;
-    double unaveraged = 0;
-    for (Segment segment : segments) {
-      double square = segment.rates[rate].level * segment.rates[rate].level;
-      squares += square;
-      unaveraged += square / Math.max(1, segment.age / RateStatistics.CHECKPOINT_SECONDS);
-    }
-    return squares > 0 ? Math.sqrt(statistics[rate].variance(true) * unaveraged / squares) : 0;
-  }
-
   /** See {@link LoadOutlook#hasShed}. */
   public void setHasShed(boolean hasShed) {
     this.hasShed = hasShed;
@@ -300,11 +245,19 @@ public final class OutlookTracker {
   /** The total, for gossip. */
   public LoadOutlook report() {
     return new LoadOutlook(
-        ReportedOutlook.encode(total, horizons), backedOff, hasShed, "", (float) workPrice());
+        ReportedOutlook.encode(total, horizons),
+        /* backedOff= */ false,
+        hasShed,
+        "",
+        (float) workPrice);
   }
 
   /** See {@link LoadOutlook#workPrice}. */
   public double workPrice() {
+    return workPrice;
+  }
+
+  private double price() {
     double cores = 0;
     double work = 0;
     for (Segment segment : segments) {
@@ -364,7 +317,7 @@ public final class OutlookTracker {
       double available = amount(capacity, rate);
       if (available > 0) {
         statistics[rate].bursts.observe(change / available, seconds);
-        if (statistics[rate].observe(residual, available, seconds, backedOff)) {
+        if (statistics[rate].observe(residual, available, seconds)) {
           statistics[rate].bursts.shifted(residual / available);
           shifted = true;
         }
@@ -386,39 +339,21 @@ public final class OutlookTracker {
     }
   }
 
-  /**
-   * Segments vary together. Their variances are scaled so that they add up to that of the total.
-   */
-  private void calibrate() {
-    for (int rate = 0; rate < RATES; rate++) {
-      double sum = 0;
-      for (Segment segment : segments) {
-        sum += segment.rates[rate].variance;
-      }
-      varianceScales[rate] =
-          sum > 0 ? Math.min(segments.size(), statistics[rate].variance(backedOff) / sum) : 0;
-      errorScales[rate] = statistics[rate].errorCorrelation();
-    }
-  }
-
+  /** Segments err together, so their variances are scaled to add up to that of the total. */
   private Outlook sum(List<Segment> parts, boolean asBackup) {
     double[] means = new double[(1 + horizons.size()) * RATES];
     double[] variances = new double[means.length];
     for (Segment segment : parts) {
       for (int rate = 0; rate < RATES; rate++) {
-        SegmentLevel series = segment.rates[rate];
         double level = segment.level(rate, asBackup);
-        double share = asBackup && series.level > level ? level / series.level : 1;
-        double variance = varianceScales[rate] * series.variance * share * share;
         double average = segment.price(rate, asBackup);
         double price = rate == CPU ? segment.cpu.marginal(average) : average;
         means[rate] += level;
-        variances[rate] += variance;
         for (int i = 0, at = RATES + rate; at < means.length; i++, at += RATES) {
           double error = price * segment.prediction(i).deviation();
           double floor = rate == CPU && i == 0 ? segment.cpu.floor(asBackup) : 0;
           means[at] += Math.max(floor, segment.expected(i, rate, asBackup));
-          variances[at] += variance + errorScales[rate] * error * error;
+          variances[at] += statistics[rate].errorCorrelation() * error * error;
         }
       }
     }

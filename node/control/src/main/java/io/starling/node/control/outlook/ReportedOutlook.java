@@ -13,6 +13,9 @@ import java.util.List;
 
 /** Converts an {@link Outlook} to and from its gossiped form. */
 public final class ReportedOutlook {
+  /** Prices that differ by more are not those of equal work. */
+  private static final double PRICE_RATIO_MAX = 3;
+
   private ReportedOutlook() {}
 
   static List<Estimate> encode(Outlook load, List<Duration> horizons) {
@@ -33,9 +36,17 @@ public final class ReportedOutlook {
 
   /**
    * A peer's load at this node's horizons. The peer may have other horizons, or run an older
-   * release.
+   * release. A rise of its CPU load is converted to this node's price: equal nodes learn marginal
+   * costs that differ twofold, depending on how busy they have been.
+   *
+   * @param workPrice see {@link OutlookTracker#workPrice}
    */
-  public static Outlook decode(LoadReport report, List<Duration> horizons) {
+  public static Outlook decode(LoadReport report, List<Duration> horizons, double workPrice) {
+    double itsPrice = report.outlook().workPrice();
+    double ratio =
+        workPrice > 0 && itsPrice > 0
+            ? Math.clamp(workPrice / itsPrice, 1 / PRICE_RATIO_MAX, PRICE_RATIO_MAX)
+            : 1;
     List<Estimate> estimates =
         report.outlook().estimates().isEmpty()
             ? ofOlderRelease(report)
@@ -50,7 +61,8 @@ public final class ReportedOutlook {
       }
       Estimate estimate = estimates.get(next);
       int at = moment * RATES;
-      means[at] = estimate.cpu();
+      double rise = Math.max(0, estimate.cpu() - estimates.getFirst().cpu());
+      means[at] = estimate.cpu() + (ratio - 1) * rise;
       means[at + 1] = estimate.network();
       means[at + 2] = estimate.diskIo();
       variances[at] = square(estimate.cpuDeviation());

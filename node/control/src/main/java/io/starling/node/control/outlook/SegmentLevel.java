@@ -1,6 +1,6 @@
 package io.starling.node.control.outlook;
 
-/** The level and variance of one segment's use of one rate, in one role. */
+/** The level of one segment's use of one rate, in one role. */
 final class SegmentLevel {
   /** The latest measurement. */
   double latest;
@@ -8,22 +8,14 @@ final class SegmentLevel {
   double level;
   double backupLevel;
 
-  /** Of the measurements around the level. */
-  double variance;
+  /**
+   * The nearest forecast at the last checkpoint of {@link RateStatistics}; NaN before the first.
+   */
+  double predicted = Double.NaN;
 
-  /** The measurement at the last checkpoint of {@link RateStatistics}; NaN before the first. */
-  double checkpoint = Double.NaN;
-
-  /** The change between the last two checkpoints. */
-  double change = Double.NaN;
-
-  /** The nearest forecast at the last checkpoint. */
-  double predicted;
-
-  /** Moves the averages towards {@link #latest} by the given weights. */
-  void average(double asBackup, double weight, double varianceWeight) {
+  /** Moves the averages towards {@link #latest} by a weight. */
+  void average(double asBackup, double weight) {
     level += weight * (latest - level);
     backupLevel += weight * (asBackup - backupLevel);
-    variance += varianceWeight * ((latest - level) * (latest - level) - variance);
   }
 }

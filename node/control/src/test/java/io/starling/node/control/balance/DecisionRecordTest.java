@@ -71,13 +71,13 @@ class DecisionRecordTest extends BalancerFixture {
   }
 
   @Test
-  void aVetoOfTheLastResortOutranksAHoldThatItIgnores() {
+  void itsOwnLagDoesNotHideTheVetoOfARole() {
     world.behind.addAll(World.ids(2, 3));
     world.lagMillis.put(id(1), 800.0);
     load(0.9);
     decide(world, 12);
 
-    assertTrue(balancer.latestDecision().text().contains("overload     held [self_distrusted]"));
+    assertTrue(balancer.latestDecision().text().contains("overload     held [not_in_sync]"));
     assertTrue(balancer.stallWarning().endsWith(Verdict.NOT_IN_SYNC.text()));
   }
 

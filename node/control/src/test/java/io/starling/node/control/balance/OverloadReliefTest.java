@@ -213,21 +213,6 @@ class OverloadReliefTest extends BalancerFixture {
   }
 
   @Test
-  void aBackedOffNodeRelievesAnOverloadThatLasts() {
-    load(1, 0.4);
-    load(2, 0.4);
-    load(3, 0.4);
-    balancer.outlook().setBackedOff(true);
-    for (int minute = 0; minute < 20; minute++) {
-      load(1, minute % 4 < 2 ? 0.2 : 0.6);
-      run(60);
-    }
-    load(1, 0.9);
-    assertTrue(balancer.outlook().isBackedOff());
-    assertRelievedWithin(12);
-  }
-
-  @Test
   void aNodeWhoseLoopsLagStillPassesRoles() {
     load(1, 1);
     lag(800, 1, 1);

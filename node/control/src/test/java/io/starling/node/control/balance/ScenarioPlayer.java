@@ -25,6 +25,7 @@ final class ScenarioPlayer extends BalancerFixture {
   ScenarioPlayer() {
     super(Strategy.BALANCED);
     nowMillis = 0;
+    world.reportsBackups = true;
   }
 
   /** Returns the lines that a command prints. */
@@ -90,7 +91,9 @@ final class ScenarioPlayer extends BalancerFixture {
       second++;
       List<String> events = new ArrayList<>(changedHolds());
       for (Outcome outcome : balancer.latestDecision().outcomes()) {
-        outcome.segments().forEach(each -> events.add(outcome.rule().label() + ": " + move(each)));
+        outcome
+            .segments()
+            .forEach(each -> events.add(outcome.urgency().label() + ": " + move(each)));
       }
       pending(world, MoveKind.SPREAD).keySet().forEach(each -> events.add("fill: " + move(each)));
       events.forEach(event -> lines.add(String.format(Locale.ROOT, "%3d s %s", second, event)));
@@ -108,7 +111,7 @@ final class ScenarioPlayer extends BalancerFixture {
     String holds =
         balancer.latestDecision().outcomes().stream()
             .filter(each -> each.hold() != null && each.hold().cause() != Obstacle.OUTRANKED)
-            .map(each -> each.rule().label() + " [" + describe(each.hold()) + "]")
+            .map(each -> each.urgency().label() + " [" + describe(each.hold()) + "]")
             .collect(Collectors.joining(", "));
     boolean changed = !holds.equals(lastHolds);
     lastHolds = holds;

@@ -92,8 +92,11 @@ final class World {
   /** Nodes whose loop 0 makes requests wait. If there is one, all report their last second. */
   final TreeSet<NodeId> saturated = new TreeSet<>();
 
-  /** The part of a segment's load that node 1 measures for a backup. Reports leave it out. */
+  /** The part of a segment's load that node 1 measures for a backup. */
   double backupShare;
+
+  /** Whether the nodes' totals include that part. */
+  boolean reportsBackups;
 
   /** Node 1's cores. */
   double ownCores = CAPACITY.cpu();
@@ -175,9 +178,15 @@ final class World {
 
   private double used(NodeId node) {
     return configurations.values().stream()
-        .filter(known -> known.primary().equals(node))
-        .mapToDouble(known -> cores.getOrDefault(known.segment(), 0.0))
+        .mapToDouble(known -> part(known, node) * cores.getOrDefault(known.segment(), 0.0))
         .sum();
+  }
+
+  private double part(Configuration known, NodeId node) {
+    if (known.primary().equals(node)) {
+      return 1;
+    }
+    return reportsBackups && known.hasMember(node) ? backupShare : 0;
   }
 
   List<LoopLoad> loops(NodeId node) {
@@ -205,8 +214,7 @@ final class World {
 
   private double usedInAnHour(NodeId node) {
     return configurations.values().stream()
-        .filter(known -> known.primary().equals(node))
-        .mapToDouble(known -> ahead(known.segment()))
+        .mapToDouble(known -> part(known, node) * ahead(known.segment()))
         .sum();
   }
 

@@ -60,20 +60,6 @@ class OutlookTrackerTest {
   }
 
   @Test
-  void whileBackedOffItAveragesNoiseAndStillSeesMovesAndShifts() {
-    run(1800, segment -> random.nextDouble(0.2, 0.8));
-    assertTrue(tracker.isNoisy(0.07));
-    tracker.setBackedOff(true);
-    run(3600, segment -> random.nextDouble(0.2, 0.8));
-    assertEquals(5, level(), 0.05);
-    segments = 8;
-    run(1, segment -> random.nextDouble(0.2, 0.8));
-    assertEquals(4, level(), 0.05);
-    run(35, segment -> 1.2);
-    assertEquals(9.6, level(), 1e-9);
-  }
-
-  @Test
   void aRiseIsPricedAtItsMarginalCostAndKeptUntilTheLevelCanShowIt() {
     forecast =
         new SegmentForecast(
@@ -167,22 +153,16 @@ class OutlookTrackerTest {
   }
 
   @Test
-  void aSteepTrendIsNotNoise() {
-    run(3600, segment -> 0.5 + 0.4 * Math.sin(second / 300.0));
-    assertFalse(tracker.isNoisy(0.07));
-  }
-
-  @Test
   void aPeerWithOtherHorizonsOrAnOlderReleaseIsUnderstood() {
     Resources used = new Resources(3, 0, 0, 0);
     LoadReport old =
         new LoadReport(CAPACITY, used, used, 0, 0, List.of(new LoadAhead(3600, 2, 0, 4, 0)));
-    assertEquals(3, ReportedOutlook.decode(old, HORIZONS).mean(0, 0));
-    assertEquals(5, ReportedOutlook.decode(old, HORIZONS).mean(2, 0));
+    assertEquals(3, ReportedOutlook.decode(old, HORIZONS, 0).mean(0, 0));
+    assertEquals(5, ReportedOutlook.decode(old, HORIZONS, 0).mean(2, 0));
     run(10, segment -> 0.7);
     assertEquals(
         7,
-        ReportedOutlook.decode(old.withOutlook(tracker.report()), List.of(Duration.ofHours(2)))
+        ReportedOutlook.decode(old.withOutlook(tracker.report()), List.of(Duration.ofHours(2)), 0)
             .mean(1, 0),
         1e-6);
   }
@@ -198,12 +178,6 @@ class OutlookTrackerTest {
     assertTrue(tracker.isBursty());
     run(3700, segment -> 0.5);
     assertFalse(tracker.isBursty());
-  }
-
-  @Test
-  void anIdleNodeIsNotNoisy() {
-    run(3600, segment -> random.nextDouble(0.02));
-    assertFalse(tracker.isNoisy(0.07));
   }
 
   @Test
