@@ -185,7 +185,7 @@ public final class MoveSearch<N extends Comparable<N>> {
           Math.max(
               aim + Math.max(0, cluster.mean() + tolerated - policy.nodeThreshold()),
               cluster.mean() + tolerated / 2);
-      case SHED -> Math.max(aim, cluster.mean());
+      case SHED -> Math.max(aim, cluster.mean() + tolerated / 4);
     };
   }
 

@@ -167,7 +167,8 @@ final class LoadRule {
   private Ruling overload(ProjectedCluster cluster, int moment, @Nullable Hold outranked) {
     Urgency urgency = Urgency.OVERLOAD;
     OverloadRisk risk = cluster.risks().get(moment);
-    boolean unlikely = moment > 0 && risk.utilisation() <= risk.threshold();
+    boolean unlikely =
+        risk.utilisation() <= risk.threshold() && (moment > 0 || !waits.hasLasted(urgency));
     Hold ofCopies =
         Hold.first(Obstacle.COPIES_NOT_DUE.when(unlikely), waits.ofCopies(urgency, cluster));
     Ruling ruling =

@@ -194,13 +194,12 @@ final class Waits {
     }
     long nowMillis = cluster.reported.nowMillis;
     // A node far above the mean does not wait, but a burst can put it there.
-    double burstSeconds =
-        state.outlook.isBursty() ? (double) state.policy.patience().toSeconds() : 0;
+    boolean unsettled = state.outlook.isBursty() || state.outlook.hasShiftedWithin(PASSING);
+    double burstSeconds = unsettled ? (double) state.policy.patience().toSeconds() : 0;
     double seconds = Math.max(burstSeconds, relapses.waitSeconds(nowMillis)) - lasted(nowMillis);
     return Hold.first(
         Obstacle.OVERLOAD_FIRST.when(state.needsRelief(cluster.report(state.self))),
-        Obstacle.LOAD_CHANGED.when(state.outlook.hasShiftedWithin(MEASURED)),
-        seconds > 0 ? Hold.of(Standstill.NOT_YET_CERTAIN).lasting((long) (1000 * seconds)) : null);
+        seconds > 0 ? Hold.of(Standstill.NOT_YET_CERTAIN) : null);
   }
 
   /** Whether an imbalance has lasted long enough to be worth the bytes of a move. */

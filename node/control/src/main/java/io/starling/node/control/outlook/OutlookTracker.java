@@ -152,7 +152,8 @@ public final class OutlookTracker {
     retain(loads);
     boolean shifted = detectShift(loads, seconds) || dropped;
     dropped = false;
-    sinceShiftSeconds = shifted ? 0 : sinceShiftSeconds + seconds;
+    boolean shifting = shifted || Arrays.stream(statistics).anyMatch(RateStatistics::mayShift);
+    sinceShiftSeconds = shifting ? 0 : sinceShiftSeconds + seconds;
     for (int i = 0; i < loads.size(); i++) {
       Segment segment = segments.get(i);
       segment.age = shifted ? -SETTLING_SECONDS : Math.min(WINDOW_SECONDS, segment.age + seconds);
@@ -222,7 +223,7 @@ public final class OutlookTracker {
     return segment != null && segment.primary == primary;
   }
 
-  /** Whether the level of a rate has shifted within this time. */
+  /** Whether the level of a rate has shifted within this time, or seemed to begin to. */
   public boolean hasShiftedWithin(Duration time) {
     return sinceShiftSeconds < (double) time.toSeconds();
   }

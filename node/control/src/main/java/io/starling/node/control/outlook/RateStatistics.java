@@ -34,6 +34,10 @@ final class RateStatistics {
     return shifts.observe(residual / jitter, seconds);
   }
 
+  boolean mayShift() {
+    return shifts.suspects();
+  }
+
   /** Compares every segment with its forecast at the previous checkpoint. */
   void checkpoint(List<SegmentLevel> segments) {
     double totalError = 0;

@@ -25,4 +25,9 @@ final class ShiftDetector {
     down = 0;
     return true;
   }
+
+  /** Whether a deviation has begun that would be a shift if it lasted. */
+  boolean suspects() {
+    return Math.max(up, down) > 0;
+  }
 }
