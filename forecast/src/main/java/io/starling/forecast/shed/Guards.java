@@ -70,7 +70,11 @@ final class Guards<N extends Comparable<N>> {
     if (copy && !urgency.isRelief() && cluster.node(cluster.self()).distrusted()) {
       return Verdict.SELF_STANDS_STILL;
     }
-    return copy && urgency == Urgency.SHED && saturated && isHot(shift.load())
+    return copy
+            && goal.resource() != Resource.CPU
+            && !urgency.isRelief()
+            && saturated
+            && isHot(shift.load())
         ? Verdict.HOT_ON_SATURATED
         : null;
   }
@@ -144,7 +148,7 @@ final class Guards<N extends Comparable<N>> {
         goal.limit().applyAsDouble(cluster.node(target).id()),
         switch (urgency) {
           case SATURATION, SURGE -> Double.POSITIVE_INFINITY;
-          case OVERLOAD -> Math.max(policy.nodeThreshold(), halfway);
+          case OVERLOAD -> Math.max(goal.aim(), halfway);
           case SHED -> shift.share() > policy.band() ? Math.max(even(), halfway) : even();
         });
   }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -155,7 +156,7 @@ public final class MoveSearch<N extends Comparable<N>> {
       case SELF_DISTRUSTED, SELF_LEAVING -> Verdict.SELF_STANDS_STILL;
       case NONE -> net < bar ? Verdict.BELOW_BAR : Verdict.NOT_CHOSEN;
       case NOTHING_WORTHWHILE ->
-          new Step().hasRoom(shift, target) ? Verdict.BELOW_BAR : Verdict.OUTSIDE_BUDGET;
+          Objects.requireNonNullElse(new Step().againstAdding(shift, target), Verdict.BELOW_BAR);
     };
   }
 
@@ -164,10 +165,7 @@ public final class MoveSearch<N extends Comparable<N>> {
     if (veto != null || isWanted(shift)) {
       return veto;
     }
-    if (!over) {
-      return Verdict.NOT_OVER;
-    }
-    return Double.isInfinite(goal.aimOfCopies()) ? Verdict.RULE_WAITS : Verdict.NOT_CHOSEN;
+    return over ? Verdict.RULE_WAITS : Verdict.NOT_OVER;
   }
 
   private boolean isWanted(Shift<N> shift) {
@@ -301,7 +299,7 @@ public final class MoveSearch<N extends Comparable<N>> {
       double gain = score.gain(shift, target);
       if (gain <= 0
           || gain < urgency.goodShare * best
-          || !hasRoom(shift, target)
+          || againstAdding(shift, target) != null
           || guards.ofMove(shift, target) != null) {
         return 0;
       }
@@ -309,17 +307,21 @@ public final class MoveSearch<N extends Comparable<N>> {
       return net > bar / policy.batchMax() ? net : 0;
     }
 
-    /** Whether the step may have one more move. Urgent roles do not wait for a free slot. */
-    boolean hasRoom(Shift<N> shift, int target) {
+    /** Against one more move in this step. A surge has time to correct a single move too many. */
+    @Nullable Verdict againstAdding(Shift<N> shift, int target) {
+      int times = urgency == Urgency.SURGE && taken.isEmpty() ? 1 : goal.rivals();
+      if (cluster.with(target, times, shift.amounts()) > guards.limit(shift, target)) {
+        return Verdict.TARGET_OVERFILLED;
+      }
+      return (shift.roleOnly() && urgency.isRelief()) || isWithinBudget(shift, target)
+          ? null
+          : Verdict.OUTSIDE_BUDGET;
+    }
+
+    /** Urgent roles do not wait for a free slot. */
+    private boolean isWithinBudget(Shift<N> shift, int target) {
       int sent = perTarget.getOrDefault(cluster.node(target).id(), 0);
-      if (!taken.isEmpty()
-          && cluster.with(target, goal.rivals(), shift.amounts()) > guards.limit(shift, target)) {
-        return false;
-      }
-      if (shift.roleOnly() && urgency.isRelief()) {
-        return true;
-      }
-      return sent < policy.batchMax()
+      return (urgency == Urgency.SHED ? sent : taken.size()) < policy.batchMax()
           && (sent > 0
               || perTarget.size() < pressure.slots()
               || (shift.roleOnly() && urgency != Urgency.SHED))

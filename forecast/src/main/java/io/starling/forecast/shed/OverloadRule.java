@@ -2,8 +2,12 @@ package io.starling.forecast.shed;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -42,30 +46,34 @@ public final class OverloadRule<N extends Comparable<N>> {
     return new OverloadRule<>(policy, horizons, allowed);
   }
 
-  /** The risk of a node now and at each horizon. */
+  /** The highest risk of a node now and at each horizon. */
   public List<OverloadRisk> risks(ResourceVector capacity, Outlook load) {
+    return IntStream.rangeClosed(0, horizons.size())
+        .mapToObj(moment -> risks(capacity, load, moment).getFirst())
+        .toList();
+  }
+
+  /** The risk of each balanced rate at a moment, highest first. It has at least one. */
+  public List<OverloadRisk> risks(ResourceVector capacity, Outlook load, int moment) {
     double threshold = policy.nodeThreshold();
+    Duration horizon = moment == 0 ? Duration.ZERO : horizons.get(moment - 1);
     List<OverloadRisk> risks = new ArrayList<>();
-    for (int moment = 0; moment <= horizons.size(); moment++) {
-      Duration horizon = moment == 0 ? Duration.ZERO : horizons.get(moment - 1);
-      OverloadRisk highest = new OverloadRisk(horizon, Resource.CPU, 0, 0, threshold, 0);
-      for (Resource rate : Resource.RATES) {
-        double amount = capacity.get(rate);
-        if (amount > 0 && policy.balanceOn().counts(rate)) {
-          double mean = Math.max(0, load.mean(moment, rate.rateIndex()) / amount);
-          double variance =
-              Math.max(0, load.variance(moment, rate.rateIndex())) / (amount * amount)
-                  + DEVIATION_MIN * DEVIATION_MIN;
-          double probability = Exceedance.probability(mean - threshold, variance);
-          if (probability > highest.probability()) {
-            highest =
-                new OverloadRisk(horizon, rate, mean, Math.sqrt(variance), threshold, probability);
-          }
-        }
+    for (Resource rate : Resource.RATES) {
+      double amount = capacity.get(rate);
+      if (amount > 0 && policy.balanceOn().counts(rate)) {
+        double mean = Math.max(0, load.mean(moment, rate.rateIndex()) / amount);
+        double variance =
+            Math.max(0, load.variance(moment, rate.rateIndex())) / (amount * amount)
+                + DEVIATION_MIN * DEVIATION_MIN;
+        double probability = Exceedance.probability(mean - threshold, variance);
+        risks.add(
+            new OverloadRisk(horizon, rate, mean, Math.sqrt(variance), threshold, probability));
       }
-      risks.add(highest);
     }
-    return risks;
+    risks.sort(Comparator.comparingDouble(risk -> -risk.probability()));
+    return risks.isEmpty()
+        ? List.of(new OverloadRisk(horizon, Resource.CPU, 0, 0, threshold, 0))
+        : risks;
   }
 
   /** The moves to start now. Prospects in the view are ignored. */
@@ -84,10 +92,15 @@ public final class OverloadRule<N extends Comparable<N>> {
     View<N> estimate = view.with(outlooks, horizons.size());
     MoveFilter<N> idle =
         filter.and(move -> outlooks.isMoving(move.segment()) ? Verdict.ALREADY_MOVING : null);
-    List<MoveSearch<N>> all =
-        IntStream.rangeClosed(0, horizons.size())
-            .mapToObj(moment -> within(idle).search(estimate, outlooks, moment, /* copies= */ true))
-            .toList();
+    List<MoveSearch<N>> all = new ArrayList<>();
+    for (int moment = 0; moment <= horizons.size(); moment++) {
+      // A copy waits while it would be more than one horizon too early.
+      int earliest = moment - 1;
+      OverloadRule<N> rule = within(idle.and(arriving(view, outlooks, at -> at >= earliest)));
+      for (OverloadRisk risk : risks(view.own().capacity(), outlooks.ofNode(view.self()), moment)) {
+        all.add(rule.search(estimate, outlooks, risk, /* copies= */ true));
+      }
+    }
     return all.stream()
         .filter(search -> !search.decide().moves().isEmpty())
         .findFirst()
@@ -96,39 +109,40 @@ public final class OverloadRule<N extends Comparable<N>> {
   }
 
   /**
-   * The search for the risk at one moment. Forecasts never hold back the relief of the present, and
-   * copies that are on their way count against further ones.
+   * The search for one risk. Forecasts never hold back the relief of the present, and copies that
+   * are on their way count against further ones. A copy for a forecast must arrive by its horizon.
    *
    * @param estimate a view {@linkplain View#with with} the outlooks
    */
-  public MoveSearch<N> search(View<N> estimate, Outlooks<N> outlooks, int moment, boolean copies) {
-    ResourceVector capacity = estimate.own().capacity();
-    OverloadRisk risk = risks(capacity, outlooks.ofNode(estimate.self())).get(moment);
+  public MoveSearch<N> search(
+      View<N> estimate, Outlooks<N> outlooks, OverloadRisk risk, boolean copies) {
+    int moment = 1 + horizons.indexOf(risk.horizon());
     Resource rate = risk.resource();
     double deviation = Math.min(risk.deviation(), DEVIATION_MAX);
     double aim = risk.threshold() - deviation * Exceedance.quantile(policy.confidence());
     double leaving = moment == 0 ? outlooks.inTransit().mean(0, rate.rateIndex()) : 0;
-    double aimOfCopies = aim + (leaving > 0 ? leaving / capacity.get(rate) : 0);
+    double aimOfCopies = aim + (leaving > 0 ? leaving / estimate.own().capacity().get(rate) : 0);
     return new MoveSearch<>(
         policy,
         _ -> 0,
         moment == 0 ? estimate.ofThePresent() : estimate,
-        moment == 0 ? filter : filter.and(timely(estimate, outlooks.queuedBytes(), moment)),
+        moment == 0 ? filter : filter.and(arriving(estimate, outlooks, at -> at <= moment)),
         new Goal<N>(Urgency.OVERLOAD, rate, moment, aim, aimOfCopies, _ -> 1, 1)
             .withCopies(copies));
   }
 
-  /** A copy must arrive by the horizon, and waits while that is more than one horizon too early. */
-  private MoveFilter<N> timely(View<N> view, double queuedBytes, int moment) {
-    TreeMap<Integer, Integer> arrivals = new TreeMap<>();
-    view.segments()
-        .forEach(each -> arrivals.put(each.segment(), momentOf(queuedBytes + each.bytes())));
-    return move -> {
-      int spare = moment - arrivals.getOrDefault(move.segment(), 0);
-      return move instanceof Move.MoveCopy && (spare < 0 || spare > 1)
-          ? Verdict.NO_RISK_ON_ARRIVAL
-          : null;
-    };
+  /** Allows the copies that would arrive at certain moments. */
+  private MoveFilter<N> arriving(View<N> view, Outlooks<N> outlooks, IntPredicate moments) {
+    double queuedBytes = outlooks.queuedBytes();
+    Set<Integer> untimely =
+        view.segments().stream()
+            .filter(each -> !moments.test(momentOf(queuedBytes + each.bytes())))
+            .map(SegmentView::segment)
+            .collect(Collectors.toCollection(TreeSet::new));
+    return move ->
+        move instanceof Move.MoveCopy && untimely.contains(move.segment())
+            ? Verdict.NO_RISK_ON_ARRIVAL
+            : null;
   }
 
   /**
@@ -146,8 +160,9 @@ public final class OverloadRule<N extends Comparable<N>> {
             || risks(view.own().capacity(), outlooks.ofNode(view.self())).stream()
                 .anyMatch(risk -> risk.triggers(policy.confidence()));
     View<N> estimate = view.with(outlooks, horizons.size());
-    ClusterUtilisation<N> cluster =
-        new ClusterUtilisation<>(estimate, policy.balanceOn(), Goal.balance(0));
+    // This goal leaves out every rate, so each is checked at every moment.
+    Goal<N> goal = new Goal<>(Urgency.SHED, Resource.PRESENCE, 0, 0, 0, _ -> 0, 1);
+    ClusterUtilisation<N> cluster = new ClusterUtilisation<>(estimate, policy.balanceOn(), goal);
     List<Explanation<N>> kept = new ArrayList<>();
     for (Explanation<N> each : decision.explanations()) {
       Shift<N> shift = Shift.of(each.move(), estimate, cluster);

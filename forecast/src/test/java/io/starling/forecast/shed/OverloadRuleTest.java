@@ -145,6 +145,21 @@ class OverloadRuleTest {
             .moves());
   }
 
+  @Test
+  void aReviewDropsAMoveThatWouldOverloadItsTargetNow() {
+    scene.segment(1, 2, "a", "b").segment(2, 1.5, "a");
+    Loads loads = new Loads(cores(0, 6.5), cores(0, 7));
+    assertEquals(
+        List.of(), rule().review(scene.view("a"), loads, scene.decide("a"), false).moves());
+  }
+
+  @Test
+  void aRateThatNoMoveRelievesDoesNotHideAnother() {
+    scene.segment(1, 2, "a", "b");
+    Outlook network = Outlook.of(new ResourceVector(0, 0, 0, 0.95e9, 0));
+    assertEquals(List.of(ROLE), moves(cores(0, 8.2).plus(network), cores(0, 3).plus(network)));
+  }
+
   @Property
   void underConstantLoadAMoveLowersTheBusierNode(
       @ForAll @DoubleRange(min = 2, max = 15) double a, @ForAll @DoubleRange(max = 15) double b) {

@@ -101,7 +101,7 @@ class ProspectLawsTest {
   void theDecayingMinimumGainCausesNoMoveInTheLastHours() {
     Play play = new Play(new Model(-11, 5, SMALL, 3, MILD));
     play.minutes(240);
-    assertEquals(240 - 12, play.minutesWithoutMove());
+    assertEquals(240 - 6, play.minutesWithoutMove());
   }
 
   /**

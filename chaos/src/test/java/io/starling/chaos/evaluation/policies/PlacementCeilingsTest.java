@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Ceilings on what the rules for load cost in a simulated day of 20 nodes. The runs are
+ * Ceilings on what the rule for load costs in a simulated day of 20 nodes. The runs are
  * deterministic. Lower a ceiling after a gain.
  */
 @Tag("long")

@@ -185,7 +185,7 @@ public final class MoveActions {
   }
 
   private static String rules(DecisionRecord decision) {
-    return "Rules for load, most urgent first:\n" + decision.text() + "\n";
+    return "Rule for load, most urgent first:\n" + decision.text() + "\n";
   }
 
   private Outcome plan() {

@@ -31,7 +31,7 @@ public final class MoveGauges {
     metrics.times(
         "moves", "Time from the offer of a move until the target's copy counts.", book.took());
     metrics.totals(
-        "moves.chosen", "Moves that each rule for load chose.", "rule", balancer.counts()::moves);
+        "moves.chosen", "Moves for load at each urgency.", "urgency", balancer.counts()::moves);
     metrics.totals(
         "decisions.held",
         "Decisions that moved no load, by the wait or veto that held them.",

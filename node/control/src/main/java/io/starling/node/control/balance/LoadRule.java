@@ -8,6 +8,7 @@ import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Move.MoveCopy;
 import io.starling.forecast.shed.MoveSearch;
 import io.starling.forecast.shed.OverloadRisk;
+import io.starling.forecast.shed.OverloadRule;
 import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.Trigger;
 import io.starling.forecast.shed.Urgency;
@@ -16,6 +17,7 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.LoadReport;
 import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -86,13 +88,17 @@ final class LoadRule {
 
   private Ruling saturation(ProjectedCluster cluster, int number) {
     Urgency urgency = Urgency.SATURATION;
-    MoveConstraints allowed = constraints(cluster, urgency);
+    Hold wait = waits.of(urgency, cluster);
+    if (wait != null) {
+      return Ruling.without(urgency, wait);
+    }
+    MoveConstraints allowed = constraints(cluster, urgency, waits.hasSaturationLasted());
     LoopEstimate loop = new LoopEstimate(state, allowed, number);
     Hold ofCopies = waits.ofCopiesUnderSaturation(loop.needsCopies(), cluster);
     Ruling ruling =
         Ruling.of(
             urgency,
-            waits.of(urgency, 0, cluster),
+            Obstacle.UNMOVABLE.when(loop.isEmpty()),
             ofCopies,
             () -> search(loop.view(), allowed, loop.goal().withCopies(ofCopies == null)),
             Reason.ofSaturation(state.self, loop.numberIfSeparate()),
@@ -113,7 +119,13 @@ final class LoadRule {
   private Ruling surge(ProjectedCluster cluster, int moment, @Nullable Hold outranked) {
     Urgency urgency = Urgency.SURGE;
     double own = surge.utilisation(cluster, moment);
-    OverloadRisk risk = cluster.risks().get(moment);
+    Duration horizon = state.horizons.get(moment - 1);
+    Reason reason =
+        cluster.risks().stream()
+            .filter(risk -> risk.resource() == Resource.CPU && risk.horizon().equals(horizon))
+            .map(risk -> Reason.of(state.self, risk))
+            .findFirst()
+            .orElse(Reason.ofSurge(state.self, own, horizon));
     Hold ofCopies =
         Hold.first(
             Obstacle.COPIES_NOT_DUE.when(!surge.areCopiesDue(cluster, moment)),
@@ -127,69 +139,73 @@ final class LoadRule {
             0,
             _ -> SURGE_TARGET_MAX * own,
             surge.rivals(cluster, moment));
-    MoveConstraints allowed = constraints(cluster, urgency);
+    MoveConstraints allowed = constraints(cluster, urgency, /* lasting= */ false);
     return Ruling.of(
         urgency,
-        Hold.first(outranked, waits.of(urgency, moment, cluster)),
+        Hold.first(outranked, waits.of(urgency, cluster)),
         ofCopies,
         () -> search(surge.view(cluster, moment), allowed, goal.withCopies(ofCopies == null)),
-        risk.resource() == Resource.CPU && cluster.isAtRisk(moment)
-            ? Reason.of(state.self, risk)
-            : Reason.ofSurge(state.self, own, risk.horizon()),
+        reason,
         Resource.CPU);
   }
 
-  /** The node's present risk, its loops over the threshold, and then its risk at each horizon. */
+  /** The node's present risks, its loops over the threshold, and then its forecast risks. */
   private List<Supplier<Ruling>> overloads(ProjectedCluster cluster, @Nullable Hold outranked) {
     List<Supplier<Ruling>> causes = new ArrayList<>();
-    for (int each = 0; each < cluster.risks().size(); each++) {
-      int moment = each;
-      if (cluster.isAtRisk(moment) && (moment <= 1 || moment <= lead(cluster))) {
-        causes.add(() -> overload(cluster, moment, outranked));
-      }
-      if (moment == 0) {
-        for (int loop : state.overloadedLoops(cluster.report(state.self))) {
-          causes.add(() -> fullLoop(cluster, loop, outranked));
-        }
-        causes.add(() -> Ruling.without(Urgency.OVERLOAD, holdWithoutRisk(cluster)));
+    List<Supplier<Ruling>> ahead = new ArrayList<>();
+    for (OverloadRisk risk : cluster.risks()) {
+      if (risk.horizon().isZero()) {
+        causes.add(() -> overload(cluster, risk, outranked));
+      } else if (isWorthPreparing(cluster, risk)) {
+        ahead.add(() -> overload(cluster, risk, outranked));
       }
     }
+    for (int loop : state.overloadedLoops(cluster.report(state.self))) {
+      causes.add(() -> fullLoop(cluster, loop, outranked));
+    }
+    causes.add(() -> Ruling.without(Urgency.OVERLOAD, holdWithoutRisk(cluster)));
+    causes.addAll(ahead);
     return causes;
   }
 
-  /** Moves for a forecast wait until a copy of the largest segment would have to start. */
-  private int lead(ProjectedCluster cluster) {
+  /**
+   * Moves for a forecast wait until a copy of the largest segment would have to start. What is left
+   * of a surge beyond the capacity is more than any placement avoids.
+   */
+  private boolean isWorthPreparing(ProjectedCluster cluster, OverloadRisk risk) {
+    if (surge.isExpected() && risk.resource() == Resource.CPU && risk.utilisation() > 1) {
+      return false;
+    }
     long bytes =
         cluster.input().own().segments().stream().mapToLong(SegmentLoad::bytes).max().orElse(0);
-    return state.lead(cluster.queuedBytes() + (double) bytes, cluster.input());
+    return state.horizons.indexOf(risk.horizon())
+        < state.lead(cluster.queuedBytes() + (double) bytes, cluster.input());
   }
 
-  private Ruling overload(ProjectedCluster cluster, int moment, @Nullable Hold outranked) {
+  private Ruling overload(ProjectedCluster cluster, OverloadRisk risk, @Nullable Hold outranked) {
     Urgency urgency = Urgency.OVERLOAD;
-    OverloadRisk risk = cluster.risks().get(moment);
-    boolean unlikely =
-        risk.utilisation() <= risk.threshold() && (moment > 0 || !waits.hasLasted(urgency));
+    boolean present = risk.horizon().isZero();
+    boolean lasting = present && waits.hasOverloadLasted();
     Hold ofCopies =
-        Hold.first(Obstacle.COPIES_NOT_DUE.when(unlikely), waits.ofCopies(urgency, cluster));
+        Hold.first(
+            Obstacle.COPIES_NOT_DUE.when(!lasting && risk.utilisation() <= risk.threshold()),
+            waits.ofCopies(urgency, cluster));
+    OverloadRule<NodeId> rule =
+        state.rule.overload().within(constraints(cluster, urgency, lasting));
     Ruling ruling =
         Ruling.of(
             urgency,
-            Hold.first(outranked, waits.of(urgency, moment, cluster)),
+            Hold.first(outranked, waits.of(risk, cluster)),
             ofCopies,
-            () ->
-                state
-                    .rule
-                    .overload()
-                    .within(constraints(cluster, urgency))
-                    .search(cluster.estimate(urgency), cluster, moment, ofCopies == null),
+            () -> rule.search(cluster.estimate(urgency), cluster, risk, ofCopies == null),
             Reason.of(state.self, risk),
             risk.resource());
-    return moment == 0 && !ruling.hasCause() ? ruling.with(Obstacle.EVEN.hold()) : ruling;
+    return present && !ruling.hasCause() ? ruling.with(Obstacle.EVEN.hold()) : ruling;
   }
 
   private Ruling fullLoop(ProjectedCluster cluster, int number, @Nullable Hold outranked) {
     Urgency urgency = Urgency.OVERLOAD;
-    MoveConstraints allowed = constraints(cluster, urgency);
+    MoveConstraints allowed = constraints(cluster, urgency, waits.hasOverloadLasted());
     LoopEstimate loop = new LoopEstimate(state, allowed, number);
     Hold ofCopies = waits.ofCopies(urgency, cluster);
     Hold hold =
@@ -233,9 +249,13 @@ final class LoadRule {
     Ruling ruling =
         Ruling.of(
             urgency,
-            Hold.first(outranked, waits.of(urgency, 0, cluster)),
+            Hold.first(outranked, waits.of(urgency, cluster)),
             ofCopies,
-            () -> search(cluster.estimate(urgency), constraints(cluster, urgency), goal),
+            () ->
+                search(
+                    cluster.estimate(urgency),
+                    constraints(cluster, urgency, /* lasting= */ false),
+                    goal),
             Reason.NONE,
             Resource.PRESENCE);
     Decision<NodeId> even = ruling.decision();
@@ -258,9 +278,8 @@ final class LoadRule {
     return new MoveSearch<>(state.rule.policy(), NodeId::low, view, allowed, goal);
   }
 
-  private MoveConstraints constraints(ProjectedCluster cluster, Urgency urgency) {
-    return new MoveConstraints(
-        cluster, state, capacity, spreading, urgency, waits.hasLasted(urgency));
+  private MoveConstraints constraints(ProjectedCluster cluster, Urgency urgency, boolean lasting) {
+    return new MoveConstraints(cluster, state, capacity, spreading, urgency, lasting);
   }
 
   /** Takes note of the last ruling with a decision, whose moves start now. */

@@ -73,7 +73,7 @@ final class LoopEstimate {
     this.number = number;
     this.saturated = allowed.urgency() == Urgency.SATURATION;
     this.own = cluster.report(state.self).loops().get(number);
-    this.whole = cluster.estimate(allowed.urgency());
+    this.whole = cluster.reported(allowed.urgency());
     this.segments =
         whole.segments().stream()
             .filter(each -> loops.loopOf(state.self, each.segment()) == number)
@@ -103,9 +103,13 @@ final class LoopEstimate {
     return load(state.self, number) / loops.capacity(state.self);
   }
 
+  boolean isEmpty() {
+    return segments.isEmpty();
+  }
+
   /** Whether most of the loop's work belongs to no segment. */
   boolean isUnmovable() {
-    return segments.isEmpty() || 2 * own.movable() < own.busy();
+    return isEmpty() || 2 * own.movable() < own.busy();
   }
 
   /** Whether most of the work, as that of writes, stays when roles pass. */

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The rest of the search's vetoes: those that need more of the cluster than its view has. They keep
  * moves for load from delaying or undoing what has a higher {@link Priority}.
  *
- * @param lasting see {@link Waits#hasLasted}
+ * @param lasting whether the cause has lasted. It then counts more than a fill, or the even spread
+ *     of a surge.
  */
 record MoveConstraints(
     ProjectedCluster cluster,

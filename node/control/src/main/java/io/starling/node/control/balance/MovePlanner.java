@@ -29,7 +29,7 @@ final class MovePlanner {
 
   /** Advances the rules, and makes the moves of this second pending. */
   MovePlan decide(ProjectedCluster cluster) {
-    spreading.observe(cluster, cluster.isAtRisk());
+    spreading.observe(cluster, !cluster.risks().isEmpty());
     capacity.observe(cluster);
     load.observe(cluster);
     MovePlan plan = plan(cluster);

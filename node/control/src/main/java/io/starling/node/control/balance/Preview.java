@@ -88,7 +88,7 @@ public final class Preview {
 
   /** This node's risk of overload, now and at each horizon. */
   public List<OverloadRisk> risks() {
-    return cluster.risks();
+    return state.rule.overload().risks(cluster.ownCapacity(), cluster.ofNode(state.self));
   }
 
   /** The copies that must leave for space; empty if this node is not forecast to fill. */

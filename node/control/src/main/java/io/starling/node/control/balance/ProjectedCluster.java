@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +59,6 @@ final class ProjectedCluster implements Outlooks<NodeId> {
   private final List<Completed> completed;
   private final Past past;
   private final Map<NodeId, NodeSpace> spaces = new LinkedHashMap<>();
-  private final Map<Integer, SegmentLoad> segmentLoads = new LinkedHashMap<>();
   private final Map<Integer, Boolean> repairs = new LinkedHashMap<>();
   private final boolean forecastsSpace;
   private final Map<Urgency, View<NodeId>> estimates = new EnumMap<>(Urgency.class);
@@ -137,18 +135,11 @@ final class ProjectedCluster implements Outlooks<NodeId> {
 
   /** The measured load of a segment of the view. */
   SegmentLoad segmentLoad(int segment) {
-    return Objects.requireNonNull(segmentLoads().get(segment));
+    return Objects.requireNonNull(reported.segmentLoads().get(segment));
   }
 
   boolean isMeasured(int segment) {
-    return segmentLoads().containsKey(segment);
-  }
-
-  private Map<Integer, SegmentLoad> segmentLoads() {
-    if (segmentLoads.isEmpty()) {
-      input().own().segments().forEach(load -> segmentLoads.put(load.segment(), load));
-    }
-    return segmentLoads;
+    return reported.segmentLoads().containsKey(segment);
   }
 
   @Override
@@ -213,12 +204,15 @@ final class ProjectedCluster implements Outlooks<NodeId> {
     return estimates.computeIfAbsent(
         urgency,
         _ -> {
-          View<NodeId> all =
-              View.withLazySegments(
-                      state.self, reported.nowMillis, nodes(), () -> segments(urgency), past)
-                  .with(this, state.horizons.size());
+          View<NodeId> all = reported(urgency).with(this, state.horizons.size());
           return urgency == Urgency.SHED && !moves.isEmpty() ? withoutTransit(all) : all;
         });
+  }
+
+  /** The same with the rates as last measured, and no forecasts. */
+  View<NodeId> reported(Urgency urgency) {
+    return View.withLazySegments(
+        state.self, reported.nowMillis, nodes(), () -> segments(urgency), past);
   }
 
   private View<NodeId> withoutTransit(View<NodeId> all) {
@@ -230,26 +224,27 @@ final class ProjectedCluster implements Outlooks<NodeId> {
     return new View<>(state.self, reported.nowMillis, changed, all.segments(), past);
   }
 
-  /** This node's risk of overload, now and at each horizon. */
+  /**
+   * This node's risks that call for moves, the nearest first. A forecast counts only if it clearly
+   * exceeds the present, which is better known.
+   */
   List<OverloadRisk> risks() {
     if (risks == null) {
-      risks = state.rule.overload().risks(ownCapacity(), ofNode(state.self));
+      Outlook own = ofNode(state.self);
+      ResourceVector capacity = ownCapacity();
+      risks = new ArrayList<>();
+      for (int moment = 0; moment <= state.horizons.size(); moment++) {
+        for (OverloadRisk risk : state.rule.overload().risks(capacity, own, moment)) {
+          int rate = Resource.RATES.indexOf(risk.resource());
+          if (risk.triggers(state.policy.confidence())
+              && (moment == 0
+                  || own.mean(moment, rate) > own.mean(0, rate) * (1 + state.policy.band()))) {
+            risks.add(risk);
+          }
+        }
+      }
     }
     return risks;
-  }
-
-  /** A forecast counts only if it clearly differs from the present, which is better known. */
-  boolean isAtRisk(int moment) {
-    OverloadRisk risk = risks().get(moment);
-    double now = ofNode(state.self).mean(0, Resource.RATES.indexOf(risk.resource()));
-    return risk.triggers(state.policy.confidence())
-        && (moment == 0
-            || risk.utilisation()
-                > now / ownCapacity().get(risk.resource()) * (1 + state.policy.band()));
-  }
-
-  boolean isAtRisk() {
-    return IntStream.range(0, risks().size()).anyMatch(this::isAtRisk);
   }
 
   List<NodeId> refusalsUnderOverload(int segment) {

@@ -21,6 +21,9 @@ final class Reliefs {
   /** After a small step, the peers' reports can lack only little. */
   private static final long SMALL_STEP_WAIT_NANOS = Duration.ofMillis(1_500).toNanos();
 
+  /** Load that has just arrived brings requests that waited for this long. */
+  private static final Duration BACKLOG = Duration.ofSeconds(4);
+
   private final TreeMap<Integer, Candidate> pending = new TreeMap<>();
   private final SegmentMemory memory;
   private @Nullable Long lastChangeNanos;
@@ -144,7 +147,7 @@ final class Reliefs {
   /** A hold while the backlog of moved load may remain, and reports may not show the move. */
   @Nullable Hold untilReported(ProjectedCluster cluster) {
     ReportedCluster reported = cluster.reported;
-    long arrivalMillis = millisLeftAfterArrival(Duration.ofNanos(reported.gossipNanos()), cluster);
+    long arrivalMillis = millisLeftAfterArrival(BACKLOG, cluster);
     return Obstacle.REPORTS_LAG.lasting(
         Math.max(
             leftAfterChange(

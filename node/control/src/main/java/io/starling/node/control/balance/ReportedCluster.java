@@ -9,11 +9,14 @@ import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.health.FarNodes;
 import io.starling.node.load.LoadView;
+import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -32,6 +35,7 @@ final class ReportedCluster {
 
   private final List<NodeReport> reports;
   private final LoadView loads;
+  private final Map<Integer, SegmentLoad> segmentLoads = new LinkedHashMap<>();
 
   /** The position of the last lookup. Most lookups go through the nodes in order. */
   private int last;
@@ -80,6 +84,14 @@ final class ReportedCluster {
   NodeReport report(NodeId node) {
     last = topology.indexOf(node, last + 1);
     return report(last);
+  }
+
+  /** This node's segments by number, indexed on first use. */
+  Map<Integer, SegmentLoad> segmentLoads() {
+    if (segmentLoads.isEmpty()) {
+      input.own().segments().forEach(load -> segmentLoads.put(load.segment(), load));
+    }
+    return segmentLoads;
   }
 
   /** The number of nodes at which requests wait. */

@@ -59,11 +59,14 @@ record Ruling(
       return Hold.of(decision);
     }
     Veto veto = decision.veto();
-    boolean rolesHelpLittle =
-        veto == null || veto.verdict() == Verdict.BELOW_BAR || veto.verdict() == Verdict.RULE_WAITS;
-    return Hold.first(
-        rolesHelpLittle ? ofCopies : null,
-        veto == null ? Obstacle.NO_TARGET.hold() : Hold.of(veto));
+    if (veto == null) {
+      return Hold.first(ofCopies, Obstacle.NO_TARGET.hold());
+    }
+    return switch (veto.verdict()) {
+      case RULE_WAITS -> Hold.first(ofCopies, Obstacle.MOVES_PENDING.hold());
+      case BELOW_BAR, NO_DROP -> Hold.first(ofCopies, Hold.of(veto));
+      default -> Hold.of(veto);
+    };
   }
 
   Ruling with(Decision<NodeId> otherDecision, @Nullable Hold otherHold) {

@@ -2,6 +2,7 @@ package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Move;
+import io.starling.forecast.shed.OverloadRisk;
 import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.Trigger;
 import io.starling.forecast.shed.Urgency;
@@ -84,54 +85,58 @@ final class Waits {
     int saturated = cluster.reported.saturatedNodes();
     peerSaturatedNanos = saturated > saturatedNodes ? Long.valueOf(nowNanos) : peerSaturatedNanos;
     saturatedNodes = saturated;
-    overloadNanos =
-        since(overloadNanos, cluster.isAtRisk(0) || !state.overloadedLoops(own).isEmpty());
-    riskNanos = since(riskNanos, cluster.isAtRisk());
+    List<OverloadRisk> risks = cluster.risks();
+    boolean present = !risks.isEmpty() && risks.getFirst().horizon().isZero();
+    overloadNanos = since(overloadNanos, present || !state.overloadedLoops(own).isEmpty());
+    riskNanos = since(riskNanos, !risks.isEmpty());
   }
 
   private @Nullable Long since(@Nullable Long sinceNanos, boolean lasts) {
     return lasts ? Objects.requireNonNullElse(sinceNanos, nowNanos) : null;
   }
 
-  /** What holds back all moves of an urgency for the load at a moment. */
-  @Nullable Hold of(Urgency urgency, int moment, ProjectedCluster cluster) {
+  /** What holds back all moves of an urgency. */
+  @Nullable Hold of(Urgency urgency, ProjectedCluster cluster) {
     Duration gossip = Duration.ofNanos(cluster.reported.gossipNanos());
-    Hold resized = Obstacle.QUOTA_CUT.lasting(left(gossip, quotaCutNanos));
-    if (resized != null) {
-      return resized;
-    }
-    return switch (urgency) {
-      case SATURATION ->
-          Hold.first(
-              reliefs.untilReported(cluster),
-              Obstacle.REPORTS_LAG.when(beganWithRise && !saturation.isLasting()));
-      case SURGE ->
-          Hold.first(
-              ofChange(cluster),
-              Obstacle.OVERLOAD_FIRST.when(state.needsRelief(cluster.report(state.self))),
-              ofForecast(cluster));
-      case OVERLOAD ->
-          Hold.first(
-              ofChange(cluster),
-              moment == 0 ? ofBurst(overloadNanos) : ofForecast(cluster),
-              // An announced event is no burst, and would begin during the wait.
-              moment == 0 || state.outlook.beginsEventWithin(PASSING) ? null : ofBurst(riskNanos),
-              cluster.risks().get(moment).resource() == Resource.CPU
-                  ? spreading.whileBeingFilled(nowNanos)
-                  : null);
-      case SHED ->
-          Hold.first(
-              Obstacle.LOAD_CHANGED.lasting(saturation.newForNanos(nowNanos)),
-              spreading.whileBeingFilled(nowNanos),
-              spreading.whileFillEvensOut(nowNanos),
-              reliefs.afterAnyRelief(SETTLED, cluster.reported.nowMillis));
-    };
+    return Hold.first(
+        Obstacle.QUOTA_CUT.lasting(left(gossip, quotaCutNanos)),
+        switch (urgency) {
+          case SATURATION ->
+              Hold.first(
+                  reliefs.untilReported(cluster),
+                  Obstacle.REPORTS_LAG.when(beganWithRise && !saturation.isLasting()));
+          case SURGE ->
+              Hold.first(
+                  ofChange(cluster),
+                  Obstacle.OVERLOAD_FIRST.when(state.needsRelief(cluster.report(state.self))),
+                  ofForecast(cluster));
+          case OVERLOAD -> ofChange(cluster);
+          case SHED ->
+              Hold.first(
+                  Obstacle.LOAD_CHANGED.lasting(saturation.newForNanos(nowNanos)),
+                  spreading.whileBeingFilled(nowNanos),
+                  spreading.whileFillEvensOut(nowNanos),
+                  reliefs.afterAnyRelief(SETTLED, cluster.reported.nowMillis));
+        });
+  }
+
+  /** The same for one risk. An announced event is no burst, and would begin during that wait. */
+  @Nullable Hold of(OverloadRisk risk, ProjectedCluster cluster) {
+    boolean present = risk.horizon().isZero();
+    return Hold.first(
+        of(Urgency.OVERLOAD, cluster),
+        present ? ofBurst(overloadNanos) : ofForecast(cluster),
+        present || state.outlook.beginsEventWithin(PASSING) ? null : ofBurst(riskNanos),
+        risk.resource() == Resource.CPU ? spreading.whileBeingFilled(nowNanos) : null);
   }
 
   /** The same for an event loop that is over the threshold. */
   @Nullable Hold ofLoop(ProjectedCluster cluster) {
     return Hold.first(
-        of(Urgency.OVERLOAD, 0, cluster), Obstacle.PATIENCE.lasting(left(MEASURED, overloadNanos)));
+        of(Urgency.OVERLOAD, cluster),
+        ofBurst(overloadNanos),
+        spreading.whileBeingFilled(nowNanos),
+        Obstacle.PATIENCE.lasting(left(MEASURED, overloadNanos)));
   }
 
   /** After a jump, a fall or a relief, the averages would choose the wrong segments. */
@@ -193,12 +198,16 @@ final class Waits {
       return null;
     }
     long nowMillis = cluster.reported.nowMillis;
-    // A node far above the mean does not wait, but a burst can put it there.
-    boolean unsettled = state.outlook.isBursty() || state.outlook.hasShiftedWithin(PASSING);
+    LoadReport own = cluster.report(state.self);
+    // A node far above the mean does not wait, but a burst or one full loop can put it there.
+    boolean unsettled =
+        state.outlook.isBursty()
+            || state.outlook.hasShiftedWithin(PASSING)
+            || state.needsRelief(own);
     double burstSeconds = unsettled ? (double) state.policy.patience().toSeconds() : 0;
     double seconds = Math.max(burstSeconds, relapses.waitSeconds(nowMillis)) - lasted(nowMillis);
     return Hold.first(
-        Obstacle.OVERLOAD_FIRST.when(state.needsRelief(cluster.report(state.self))),
+        Obstacle.OVERLOAD_FIRST.when(state.isOverloaded(own)),
         seconds > 0 ? Hold.of(Standstill.NOT_YET_CERTAIN) : null);
   }
 
@@ -227,13 +236,12 @@ final class Waits {
     relapses.attempted(state.history.past().overSinceMillis(), nowMillis);
   }
 
-  /** Whether a cause has lasted, and so counts more than a fill or the even spread of a surge. */
-  boolean hasLasted(Urgency urgency) {
-    return switch (urgency) {
-      case SATURATION -> saturation.isLasting();
-      case OVERLOAD -> overloadNanos != null && left(MEASURED, overloadNanos) <= 0;
-      case SURGE, SHED -> false;
-    };
+  boolean hasSaturationLasted() {
+    return saturation.isLasting();
+  }
+
+  boolean hasOverloadLasted() {
+    return overloadNanos != null && left(MEASURED, overloadNanos) <= 0;
   }
 
   private long left(Duration time, @Nullable Long sinceNanos) {

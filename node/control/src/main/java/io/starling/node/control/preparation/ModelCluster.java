@@ -32,7 +32,7 @@ final class ModelCluster implements Outlooks<NodeId> {
   private static final double SURGE_MIN = 0.25;
 
   /** As in the balancer: that spread fills a target up to this share of the source's load. */
-  private static final double TARGET_MAX = 0.7;
+  private static final double TARGET_MAX = 0.9;
 
   /** The segments and nodes that all decisions together may look at: about half a second. */
   private static final int WORK_MAX = 100_000;

@@ -82,6 +82,16 @@ class DecisionRecordTest extends BalancerFixture {
   }
 
   @Test
+  void copiesThatWaitDoNotHideTheVetoOfARole() {
+    world.nodes.add(id(4));
+    world.behind.addAll(World.ids(2, 3));
+    load(0.64);
+    decide(world);
+
+    assertTrue(balancer.latestDecision().text().contains("overload     held [not_in_sync]"));
+  }
+
+  @Test
   void everyStallReasonFitsIntoAReport() {
     List<Hold> holds = new ArrayList<>();
     Arrays.stream(Obstacle.values()).forEach(each -> holds.add(each.hold()));

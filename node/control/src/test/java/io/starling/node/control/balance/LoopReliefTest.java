@@ -107,6 +107,16 @@ final class LoopReliefTest extends BalancerFixture {
   }
 
   @Test
+  void aLoopThatStaysFullDoesNotStopTheOthersFromEveningOut() {
+    for (int segment = 0; segment < SEGMENTS; segment += 3) {
+      world.cores.put(segment, segment % 4 == 0 ? 0 : 0.05);
+    }
+    world.cores.put(0, 0.9);
+    assertTrue(moves(120) > 0);
+    assertEquals(id(1), world.configurations.get(0).primary());
+  }
+
+  @Test
   void saysWhenSegmentsAreNotTheCause() {
     concentrate(1, 0, 0);
     world.backgroundCpu.put(id(1), 0.9);

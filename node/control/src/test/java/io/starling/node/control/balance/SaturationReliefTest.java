@@ -209,6 +209,15 @@ class SaturationReliefTest extends BalancerFixture {
   }
 
   @Test
+  void aLargeSegmentStaysIfTheRivalsWouldOverfillItsTargetTogether() {
+    List.of(0, 12, 24).forEach(segment -> world.cores.put(segment, 0.33));
+    world.cores.put(8, 0.3);
+    world.saturated.addAll(World.ids(1, 2));
+    decide(world, 5);
+    assertEquals(Set.of(), leaving());
+  }
+
+  @Test
   void aReliefIsNotRolledBack() {
     saturate(1);
     decide(world);
