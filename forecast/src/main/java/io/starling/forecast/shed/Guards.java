@@ -20,6 +20,9 @@ final class Guards<N extends Comparable<N>> {
    */
   private static final double COPY_MIN = 0.02;
 
+  /** Of the source's load. A larger segment may end an overload even if it is a small one. */
+  private static final double NEGLIGIBLE_MAX = 0.01;
+
   private final Policy policy;
   private final View<N> view;
   private final ClusterUtilisation<N> cluster;
@@ -44,11 +47,12 @@ final class Guards<N extends Comparable<N>> {
   }
 
   /** The share of this node's load below which one of these segments is not worth a move. */
-  double leastShare(List<Shift<N>> all, double aim) {
-    return urgency == Urgency.SHED
-        ? 0
-        : NegligibleLoads.smallestThatCounts(
-            all.stream().map(Shift::shareOfOwn).toList(), 1 - aim / cluster.own());
+  double leastShare(List<Shift<N>> all) {
+    if (urgency == Urgency.SHED) {
+      return 0;
+    }
+    double least = NegligibleLoads.smallestThatCounts(all.stream().map(Shift::shareOfOwn).toList());
+    return urgency.isRelief() ? least : Math.min(NEGLIGIBLE_MAX, least);
   }
 
   /** Against moving a segment, wherever it goes. */
@@ -141,15 +145,16 @@ final class Guards<N extends Comparable<N>> {
     return policy.nodeThreshold() * (1 - policy.band());
   }
 
-  /** How busy a target may be afterwards. Halfway to the mean, the excess is at least halved. */
+  /** How busy a target may be afterwards. For a large segment, it can shed small ones in turn. */
   double limit(Shift<N> shift, int target) {
     double halfway = (cluster.own() + cluster.mean()) / 2;
+    boolean large = shift.share() > policy.band();
     return Math.min(
         goal.limit().applyAsDouble(cluster.node(target).id()),
         switch (urgency) {
           case SATURATION, SURGE -> Double.POSITIVE_INFINITY;
-          case OVERLOAD -> Math.max(goal.aim(), halfway);
-          case SHED -> shift.share() > policy.band() ? Math.max(even(), halfway) : even();
+          case OVERLOAD -> Math.max(goal.aim(), large ? cluster.own() : halfway);
+          case SHED -> large ? Math.max(even(), halfway) : even();
         });
   }
 

@@ -120,7 +120,7 @@ public final class MoveSearch<N extends Comparable<N>> {
     List<Explanation<N>> all = new ArrayList<>();
     for (boolean roleOnly : new boolean[] {true, false}) {
       List<Shift<N>> shifts = shifts(roleOnly);
-      double least = guards.leastShare(shifts, aim(roleOnly));
+      double least = guards.leastShare(shifts);
       for (Shift<N> shift : shifts) {
         for (int target = 0; shift.number() == segment && target < cluster.size(); target++) {
           if (isPossible(shift, target)) {
@@ -228,7 +228,7 @@ public final class MoveSearch<N extends Comparable<N>> {
 
     List<Explanation<N>> take(boolean roleOnly) {
       double before = cluster.own();
-      takeAll(shifts(roleOnly), aim(roleOnly));
+      takeAll(shifts(roleOnly));
       boolean pays =
           roleOnly && urgency.isRelief()
               ? cluster.own() <= (1 - WORTHWHILE) * before
@@ -242,8 +242,8 @@ public final class MoveSearch<N extends Comparable<N>> {
     }
 
     /** Each move lowers the others' gains. They are ranked anew when the best has lost half. */
-    private void takeAll(List<Shift<N>> shifts, double aim) {
-      double least = guards.leastShare(shifts, aim);
+    private void takeAll(List<Shift<N>> shifts) {
+      double least = guards.leastShare(shifts);
       ArrayDeque<Choice<N>> ranked =
           rank(shifts.stream().filter(shift -> against(shift, least) == null));
       while (!ranked.isEmpty()) {

@@ -17,7 +17,7 @@ public final class NegligibleLoads {
 
   /** The negligible ones, given each segment's share of its node's load. */
   public static SortedSet<Integer> among(SortedMap<Integer, Double> shares) {
-    double least = smallestThatCounts(shares.values(), 1);
+    double least = smallestThatCounts(shares.values());
     TreeSet<Integer> negligible = new TreeSet<>();
     shares.forEach((segment, share) -> {
       if (share < least) {
@@ -27,13 +27,11 @@ public final class NegligibleLoads {
     return negligible;
   }
 
-  /** The negligible ones are together also at most half of an excess, as a share of that load. */
-  static double smallestThatCounts(Collection<Double> shares, double excess) {
-    double sumMax = Math.min(SHARE, excess / 2);
+  static double smallestThatCounts(Collection<Double> shares) {
     double sum = 0;
     for (double share : shares.stream().sorted().toList()) {
       sum += share;
-      if (sum > sumMax) {
+      if (sum > SHARE) {
         return share;
       }
     }

@@ -213,6 +213,19 @@ class OverloadReliefTest extends BalancerFixture {
   }
 
   @Test
+  void coldRolesStayWhileHotOnesInTheirCooldownKeepANodeJustAtRisk() {
+    List<Integer> led = ledBy(1);
+    led.subList(0, 4)
+        .forEach(segment -> {
+          world.cores.put(segment, 0.6);
+          balancer.moved(new Moved(segment, 1), nowMillis);
+        });
+    led.subList(4, led.size()).forEach(segment -> world.cores.put(segment, 0.02));
+    run(60);
+    assertEquals(led, ledBy(1));
+  }
+
+  @Test
   void aNodeWhoseLoopsLagStillPassesRoles() {
     load(1, 1);
     lag(800, 1, 1);
