@@ -230,7 +230,7 @@ public final class MoveSearch<N extends Comparable<N>> {
       double before = cluster.own();
       takeAll(shifts(roleOnly));
       boolean pays =
-          roleOnly && urgency.isRelief()
+          (roleOnly && urgency.isRelief())
               ? cluster.own() <= (1 - WORTHWHILE) * before
               : taken.stream().mapToDouble(Explanation::net).sum() >= bar;
       marks.forEach(cluster::restore);

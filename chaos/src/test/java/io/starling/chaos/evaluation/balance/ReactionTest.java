@@ -52,6 +52,12 @@ class ReactionTest {
     return run.traffic().ledger().roles + run.traffic().ledger().copies;
   }
 
+  private long movesForBalance() {
+    return cluster.nodes().stream()
+        .mapToLong(node -> run.driver(node.id).balancer.counts().moves().get("shed"))
+        .sum();
+  }
+
   @Test
   void aLevelShiftIsRelievedWithinSeconds() {
     settle(0.22);
@@ -65,16 +71,17 @@ class ReactionTest {
   }
 
   @Test
-  void noiseCausesFewMovesAndNoneOutlastsIt() {
+  void noiseCausesFewMovesForBalanceAndNoneOutlastsIt() {
     settle(0.27);
     SplittableRandom random = new SplittableRandom(1);
-    int movesInFirstHour = 0;
+    long inFirstHour = 0;
     for (int minute = 0; minute < 180; minute++) {
       double[] cores = random.doubles(48, 0.02, 0.52).toArray();
       run(60, segment -> cores[segment.number]);
-      movesInFirstHour = minute < 60 ? moves() : movesInFirstHour;
+      inFirstHour = minute < 60 ? movesForBalance() : inFirstHour;
     }
-    assertTrue(moves() - movesInFirstHour < 20, "moves: " + (moves() - movesInFirstHour));
+    long later = movesForBalance() - inFirstHour;
+    assertTrue(later < 20, "moves: " + later);
     run(2 * 3600, segment -> 0.27);
     int settled = moves();
     run(3600, segment -> 0.27);

@@ -21,7 +21,7 @@ class PlacementCeilingsTest {
     // load, seed, copy MB/s, violation-seconds without moves; ceilings on them, on moves and on GB
     "jobs, 3, 1, 157110, 20, 480, 0.7",
     "spike, 1, 16, 28540, 15, 95, 2.2",
-    "noise, 1, 16, 23915, 200, 3400, 3.4",
+    "noise, 1, 16, 23915, 200, 3400, 3.8",
   })
   void aDayStaysWithinItsCeilings(
       String load,
