@@ -122,12 +122,14 @@ public final class OverloadRule<N extends Comparable<N>> {
     double aim = risk.threshold() - deviation * Exceedance.quantile(policy.confidence());
     double leaving = moment == 0 ? outlooks.inTransit().mean(0, rate.rateIndex()) : 0;
     double aimOfCopies = aim + (leaving > 0 ? leaving / estimate.own().capacity().get(rate) : 0);
+    // A declared capacity can be exceeded, and that excess is shared. A forecast one is not.
+    double limit = moment == 0 ? Double.POSITIVE_INFINITY : 1;
     return new MoveSearch<>(
         policy,
         _ -> 0,
         moment == 0 ? estimate.ofThePresent() : estimate,
         moment == 0 ? filter : filter.and(arriving(estimate, outlooks, at -> at <= moment)),
-        new Goal<N>(Urgency.OVERLOAD, rate, moment, aim, aimOfCopies, _ -> 1, 1)
+        new Goal<N>(Urgency.OVERLOAD, rate, moment, aim, aimOfCopies, _ -> limit, 1)
             .withCopies(copies));
   }
 

@@ -160,6 +160,12 @@ class OverloadRuleTest {
     assertEquals(List.of(ROLE), moves(cores(0, 8.2).plus(network), cores(0, 3).plus(network)));
   }
 
+  @Test
+  void aLoadFarBeyondTheCapacityIsSharedWithABusyNode() {
+    scene.segment(1, 2, "a", "b");
+    assertEquals(List.of(ROLE), moves(cores(0, 30), cores(0, 9)));
+  }
+
   @Property
   void underConstantLoadAMoveLowersTheBusierNode(
       @ForAll @DoubleRange(min = 2, max = 15) double a, @ForAll @DoubleRange(max = 15) double b) {
