@@ -37,6 +37,7 @@ final class SpreadDecisions {
 
   private @Nullable Long filledAtNanos;
   private @Nullable Long selfFilledAtNanos;
+  private int ownCopies;
 
   /** The segment whose copies are being separated; -1 if none. */
   private int separating = -1;
@@ -69,6 +70,7 @@ final class SpreadDecisions {
       filledAtNanos = reported.nowNanos;
       selfFilledAtNanos = spreading.isFilling(state.self) ? filledAtNanos : selfFilledAtNanos;
     }
+    observeArrivals(cluster);
     fill = fills(steps, cluster);
     nearer = near.next(cluster);
     nearer.keySet().removeAll(steps.keySet());
@@ -94,6 +96,16 @@ final class SpreadDecisions {
                             sharedZone(step.from(), cluster.input()),
                             null)))
                 .orElse(List.of());
+  }
+
+  /** Copies that the others have queued still arrive after this node's fill has paused or ended. */
+  private void observeArrivals(ProjectedCluster cluster) {
+    long nowNanos = cluster.reported.nowNanos;
+    int copies = cluster.input().own().segments().size();
+    if (copies > ownCopies && whileBeingFilled(nowNanos) != null) {
+      selfFilledAtNanos = nowNanos;
+    }
+    ownCopies = copies;
   }
 
   private void observeFilled(ProjectedCluster cluster) {

@@ -70,6 +70,28 @@ class BalancerSpreadingTest extends BalancerFixture {
   }
 
   @Test
+  void aBusyNewNodeKeepsItsRolesWhileQueuedCopiesStillArrive() {
+    World world = new World(4);
+    for (int segment = 0; segment < 96; segment++) {
+      world.place(segment, 1, 0.001, 2 + segment % 3, 2, 3, 4);
+    }
+    world.place(96, 1, 0.001, 2, 1, 2, 3);
+    decide(world, 5);
+    for (int segment = 0; segment < 10; segment++) {
+      world.place(segment, 2, 0.36, 1, 1, 2, 3);
+    }
+
+    for (int segment = 10; segment < 30; segment++) {
+      world.place(segment, 2, 0.001, 2, 1, 2, 3);
+      decide(world, 5);
+    }
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
+
+    decide(world, 40);
+    assertFalse(pending(world, MoveKind.BALANCE).isEmpty());
+  }
+
+  @Test
   void aNodeThatHasJustBeenFilledShedsAtOnceForAnotherResourceThanCpu() {
     World world = new World(4);
     world.nodes.forEach(node -> world.diskIoCapacity.put(node, 100e6));
