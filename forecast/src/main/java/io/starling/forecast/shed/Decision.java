@@ -50,6 +50,7 @@ public record Decision<N extends Comparable<N>>(
     MOVES_UNDER_WAY("the concurrent move limit is reached"),
     CHURN_SPENT("the move budget for this window is used up"),
     NOTHING_WORTHWHILE("no move gains more than it costs"),
+    /** Not produced; kept for programs that name it. */
     BACKED_OFF("backed off: the load is noisy, and the imbalance has not lasted long enough");
 
     private final String text;

@@ -74,11 +74,7 @@ final class Guards<N extends Comparable<N>> {
     if (copy && !urgency.isRelief() && cluster.node(cluster.self()).distrusted()) {
       return Verdict.SELF_STANDS_STILL;
     }
-    return copy
-            && goal.resource() != Resource.CPU
-            && !urgency.isRelief()
-            && saturated
-            && isHot(shift.load())
+    return copy && urgency == Urgency.SHED && saturated && isHot(shift.load())
         ? Verdict.HOT_ON_SATURATED
         : null;
   }

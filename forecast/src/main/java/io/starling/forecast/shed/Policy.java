@@ -16,7 +16,7 @@ import java.util.OptionalDouble;
  *     threshold
  * @param costFactor how much the cost counts: 1 as measured
  * @param movesMax moves away from a node at a time; a batch counts as one
- * @param batchMax segments that may go as one move
+ * @param batchMax segments that may go in one step; for balance, to each target
  * @param freeze how long a segment that was moved stays where it is: one horizon
  * @param patience how long a node waits whether it stays over its threshold, unless it is far over
  * @param sinkTime in which a node over its threshold lowers its bar to a quarter

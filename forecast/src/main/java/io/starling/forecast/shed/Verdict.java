@@ -29,6 +29,7 @@ public enum Verdict {
   NO_RISK_ON_ARRIVAL("no overload that moves can avoid is likely when this move would finish"),
   DEFERRED(
       "would add a risk of overload, or the imbalance has not lasted long enough for this move"),
+  /** Not produced; kept for programs that name it. */
   BACKED_OFF("the load is noisy, and the imbalance has not lasted long enough"),
   SPACE_GOES_FIRST("copies that free space go first"),
   TARGET_FILLS_FIRST("the target would be full before this node"),

@@ -21,7 +21,12 @@ class OverloadRuleTest {
   private Policy policy = Policy.of(Strategy.BALANCED);
 
   /** Nodes have 10 cores, so the threshold is 7.5. Every move takes the same load. */
-  private record Loads(Outlook a, Outlook b, Outlook inTransit) implements Outlooks<String> {
+  private record Loads(Outlook a, Outlook b, Outlook inTransit, Outlook moved)
+      implements Outlooks<String> {
+    Loads(Outlook a, Outlook b, Outlook inTransit) {
+      this(a, b, inTransit, cores(0, 2, 2, 2, 2));
+    }
+
     Loads(Outlook a, Outlook b) {
       this(a, b, Outlook.ZERO);
     }
@@ -33,7 +38,7 @@ class OverloadRuleTest {
 
     @Override
     public Outlook ofMove(int segment, boolean roleOnly) {
-      return cores(0, 2, 2, 2, 2);
+      return moved;
     }
 
     @Override
@@ -164,6 +169,15 @@ class OverloadRuleTest {
   void aLoadFarBeyondTheCapacityIsSharedWithABusyNode() {
     scene.segment(1, 2, "a", "b");
     assertEquals(List.of(ROLE), moves(cores(0, 30), cores(0, 9)));
+  }
+
+  @Test
+  void aBusyCopyLeavesANodeWhoseNetworkIsFull() {
+    scene.segment(1, 0, "a").segment(2, 0, "a").segment(3, 0, "a").segment(4, 0, "a");
+    Outlook full = Outlook.of(new ResourceVector(0, 0, 0, 0.98e9, 0));
+    Outlook busy = Outlook.of(new ResourceVector(0, 0, 0, 0.3e9, 0));
+    Loads loads = new Loads(full, Outlook.ZERO, Outlook.ZERO, busy);
+    assertEquals(List.of(COPY), rule().decide(scene.view("a"), loads).moves());
   }
 
   @Property

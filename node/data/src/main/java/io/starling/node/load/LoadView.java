@@ -7,7 +7,7 @@ import io.starling.gossip.status.Resources;
 import java.util.Collection;
 
 /**
- * What nodes tell of their load, in the terms of the shed rule.
+ * What nodes tell of their load, in the terms of the rule for load.
  *
  * <p>Presence is not measured but counted: a copy weighs one, the primary role three more. What a
  * node has of it is ten times the share of all that its cores make fair, so that with a fair share

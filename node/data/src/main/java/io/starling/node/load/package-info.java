@@ -1,6 +1,7 @@
 /**
  * How busy this node is and with what: the demand for each of its segments, the use that the node
- * makes of its machine, and how far away the other nodes are. It is what the shed rule is fed with.
+ * makes of its machine, and how far away the other nodes are. It is what the rule for load is fed
+ * with.
  *
  * <p>Words. <i>Demand</i> is what was asked for, whether it was served or turned away; it is
  * counted where it comes in ({@link io.starling.node.load.DemandMeter}). A <i>measure</i> is what a

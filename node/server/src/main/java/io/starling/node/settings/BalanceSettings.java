@@ -66,7 +66,7 @@ public record BalanceSettings(
     Range.check(Setting.GRACE, grace, GRACE_MIN, GRACE_MAX);
   }
 
-  /** The same, in the terms of the shed rule. */
+  /** The same, in the terms of the rule for load. */
   public Policy policy() {
     return Policy.of(strategy)
         .withBalanceOn(balanceOn)

@@ -27,7 +27,7 @@ public final class DecisionLog {
     }
   }
 
-  /** Adds a decision that the shed rule did not score. */
+  /** Adds a decision that the rule for load did not score. */
   public void decided(int segment, String what, Reason reason, long nowMillis) {
     add(new Entry(nowMillis, segment, what, "", reason));
   }

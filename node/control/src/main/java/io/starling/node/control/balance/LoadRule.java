@@ -169,8 +169,8 @@ final class LoadRule {
   }
 
   /**
-   * Moves for a forecast wait until a copy of the largest segment would have to start. What is left
-   * of a surge beyond the capacity is more than any placement avoids.
+   * Moves for a forecast wait until a copy of the largest segment would have to start. A surge
+   * beyond the capacity is only spread: its size is too uncertain to make room for it.
    */
   private boolean isWorthPreparing(ProjectedCluster cluster, OverloadRisk risk) {
     if (surge.isExpected() && risk.resource() == Resource.CPU && risk.utilisation() > 1) {

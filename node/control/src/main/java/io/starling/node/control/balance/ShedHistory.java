@@ -4,7 +4,7 @@ import io.starling.forecast.shed.Past;
 import io.starling.node.control.learned.LearnedValues;
 import java.time.Duration;
 
-/** Keeps the shed rule's {@link Past} up to date. */
+/** Keeps the {@link Past} of the rule for load up to date. */
 final class ShedHistory {
   private static final double LATENCY_RISE_MAX = 10;
 

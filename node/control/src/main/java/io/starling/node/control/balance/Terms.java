@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The terms of the shed rule in words. */
+/** The terms of the rule for load in words. */
 public final class Terms {
   private Terms() {}
 
