@@ -120,17 +120,23 @@ public final class OverloadRule<N extends Comparable<N>> {
     Resource rate = risk.resource();
     double deviation = Math.min(risk.deviation(), DEVIATION_MAX);
     double aim = risk.threshold() - deviation * Exceedance.quantile(policy.confidence());
-    double leaving = moment == 0 ? outlooks.inTransit().mean(0, rate.rateIndex()) : 0;
+    if (moment > 0) {
+      // There is time, so no target is put at risk, even if all nodes at risk choose it.
+      long rivals =
+          estimate.nodes().stream()
+              .filter(node -> node.load().at(rate, moment) > aim * node.capacity().get(rate))
+              .count();
+      Goal<N> goal = new Goal<>(Urgency.OVERLOAD, rate, moment, aim, aim, _ -> aim, (int) rivals);
+      MoveFilter<N> timely = filter.and(arriving(estimate, outlooks, at -> at <= moment));
+      return new MoveSearch<>(policy, _ -> 0, estimate, timely, goal.withCopies(copies));
+    }
+    double leaving = outlooks.inTransit().mean(0, rate.rateIndex());
     double aimOfCopies = aim + (leaving > 0 ? leaving / estimate.own().capacity().get(rate) : 0);
-    // A declared capacity can be exceeded, and that excess is shared. A forecast one is not.
-    double limit = moment == 0 ? Double.POSITIVE_INFINITY : 1;
+    // A declared capacity can be exceeded, and that excess is shared.
+    Goal<N> goal =
+        new Goal<>(Urgency.OVERLOAD, rate, 0, aim, aimOfCopies, _ -> Double.POSITIVE_INFINITY, 1);
     return new MoveSearch<>(
-        policy,
-        _ -> 0,
-        moment == 0 ? estimate.ofThePresent() : estimate,
-        moment == 0 ? filter : filter.and(arriving(estimate, outlooks, at -> at <= moment)),
-        new Goal<N>(Urgency.OVERLOAD, rate, moment, aim, aimOfCopies, _ -> limit, 1)
-            .withCopies(copies));
+        policy, _ -> 0, estimate.ofThePresent(), filter, goal.withCopies(copies));
   }
 
   /** Allows the copies that would arrive at certain moments. */

@@ -33,7 +33,7 @@ class OverloadRuleTest {
 
     @Override
     public Outlook ofNode(String node) {
-      return node.equals("a") ? a : b;
+      return node.equals("b") ? b : a;
     }
 
     @Override
@@ -178,6 +178,15 @@ class OverloadRuleTest {
     Outlook busy = Outlook.of(new ResourceVector(0, 0, 0, 0.3e9, 0));
     Loads loads = new Loads(full, Outlook.ZERO, Outlook.ZERO, busy);
     assertEquals(List.of(COPY), rule().decide(scene.view("a"), loads).moves());
+  }
+
+  @Test
+  void nodesThatExpectAnOverloadDoNotAllFillOneTarget() {
+    scene.segment(1, 2, "a", "b");
+    Outlook peak = cores(0, 5, 9, 9, 9);
+    assertEquals(List.of(ROLE), moves(peak, cores(0, 4)));
+    scene.node("c", 3);
+    assertEquals(List.of(), moves(peak, cores(0, 4)));
   }
 
   @Property
