@@ -213,7 +213,7 @@ final class SpreadDecisions {
     return whileFilling(nowNanos) != null;
   }
 
-  /** A hold of moves for balance for that time, if the fill may remove an imbalance. */
+  /** Holds back balancing for that time, if the fill may remove an imbalance. */
   @Nullable Hold whileFillEvensOut(long nowNanos) {
     return isSmallFill ? null : whileFilling(nowNanos);
   }

@@ -50,8 +50,7 @@ class BalancerSpreadingTest extends BalancerFixture {
     pending.values().forEach(wanted -> assertFalse(wanted.placement().members().contains(id(4))));
   }
 
-  @Test
-  void aNodeWhoseFillIsPausedShedsOnlyOnceTheFillHasEnded() {
+  private World overloadedDuringItsFill() {
     World world = new World(4);
     for (int segment = 0; segment < 96; segment++) {
       world.place(segment, 1, 0.001, 2 + segment % 3, 2, 3, 4);
@@ -61,6 +60,12 @@ class BalancerSpreadingTest extends BalancerFixture {
     for (int segment = 0; segment < 10; segment++) {
       world.place(segment, 2, 0.36, 1, 1, 2, 3);
     }
+    return world;
+  }
+
+  @Test
+  void aNodeWhoseFillIsPausedShedsOnlyOnceTheFillHasEnded() {
+    World world = overloadedDuringItsFill();
 
     decide(world, 59);
     assertFalse(balancer.hasPendingMoves());
@@ -71,15 +76,7 @@ class BalancerSpreadingTest extends BalancerFixture {
 
   @Test
   void aBusyNewNodeKeepsItsRolesWhileQueuedCopiesStillArrive() {
-    World world = new World(4);
-    for (int segment = 0; segment < 96; segment++) {
-      world.place(segment, 1, 0.001, 2 + segment % 3, 2, 3, 4);
-    }
-    world.place(96, 1, 0.001, 2, 1, 2, 3);
-    decide(world, 5);
-    for (int segment = 0; segment < 10; segment++) {
-      world.place(segment, 2, 0.36, 1, 1, 2, 3);
-    }
+    World world = overloadedDuringItsFill();
 
     for (int segment = 10; segment < 30; segment++) {
       world.place(segment, 2, 0.001, 2, 1, 2, 3);
