@@ -129,7 +129,7 @@ final class LoadRule {
     Hold ofCopies =
         Hold.first(
             Obstacle.COPIES_NOT_DUE.when(!surge.areCopiesDue(cluster, moment)),
-            waits.ofCopies(urgency, cluster));
+            waits.ofCopies(cluster));
     Goal<NodeId> goal =
         new Goal<>(
             urgency,
@@ -169,8 +169,9 @@ final class LoadRule {
   }
 
   /**
-   * Moves for a forecast wait until a copy of the largest segment would have to start. A surge
-   * beyond the capacity is only spread: its size is too uncertain to make room for it.
+   * Moves for a sure forecast wait until a copy of the largest segment would have to start, and
+   * others for the nearest horizon. A surge beyond the capacity is only spread: its size is too
+   * uncertain to make room for it.
    */
   private boolean isWorthPreparing(ProjectedCluster cluster, OverloadRisk risk) {
     if (surge.isExpected() && risk.resource() == Resource.CPU && risk.utilisation() > 1) {
@@ -178,8 +179,14 @@ final class LoadRule {
     }
     long bytes =
         cluster.input().own().segments().stream().mapToLong(SegmentLoad::bytes).max().orElse(0);
-    return state.horizons.indexOf(risk.horizon())
-        < state.lead(cluster.queuedBytes() + (double) bytes, cluster.input());
+    int lead =
+        isSure(risk) ? state.lead(cluster.queuedBytes() + (double) bytes, cluster.input()) : 1;
+    return state.horizons.indexOf(risk.horizon()) < lead;
+  }
+
+  /** Whether a load is over the threshold, and a forecast by more than its standard deviation. */
+  private static boolean isSure(OverloadRisk risk) {
+    return risk.utilisation() > risk.threshold() + (risk.horizon().isZero() ? 0 : risk.deviation());
   }
 
   private Ruling overload(ProjectedCluster cluster, OverloadRisk risk, @Nullable Hold outranked) {
@@ -188,8 +195,7 @@ final class LoadRule {
     boolean lasting = present && waits.hasOverloadLasted();
     Hold ofCopies =
         Hold.first(
-            Obstacle.COPIES_NOT_DUE.when(!lasting && risk.utilisation() <= risk.threshold()),
-            waits.ofCopies(urgency, cluster));
+            Obstacle.COPIES_NOT_DUE.when(!lasting && !isSure(risk)), waits.ofCopies(cluster));
     OverloadRule<NodeId> rule =
         state.rule.overload().within(constraints(cluster, urgency, lasting));
     Ruling ruling =
@@ -207,7 +213,7 @@ final class LoadRule {
     Urgency urgency = Urgency.OVERLOAD;
     MoveConstraints allowed = constraints(cluster, urgency, waits.hasOverloadLasted());
     LoopEstimate loop = new LoopEstimate(state, allowed, number);
-    Hold ofCopies = waits.ofCopies(urgency, cluster);
+    Hold ofCopies = waits.ofCopies(cluster);
     Hold hold =
         Hold.first(
             outranked,
@@ -244,7 +250,7 @@ final class LoadRule {
 
   private Ruling shed(ProjectedCluster cluster, @Nullable Hold outranked) {
     Urgency urgency = Urgency.SHED;
-    Hold ofCopies = waits.ofCopies(urgency, cluster);
+    Hold ofCopies = waits.ofCopies(cluster);
     Goal<NodeId> goal = Goal.<NodeId>balance(0).withCopies(ofCopies == null);
     Ruling ruling =
         Ruling.of(

@@ -28,10 +28,7 @@ final class Waits {
   /** After this time, averages and CPU use hold nothing from before a relief. */
   private static final Duration SETTLED = Duration.ofMinutes(1);
 
-  /** A load has fallen if it is below this share of its average. */
-  private static final double FALLEN = 0.6;
-
-  /** The same for a CPU quota. */
+  /** A CPU quota was cut if it is below this share of what it was. */
   private static final double SHRUNK = 0.75;
 
   /** An imbalance must have lasted this many times as long as the copy that would even it out. */
@@ -48,9 +45,7 @@ final class Waits {
   private final SaturationTracker saturation = new SaturationTracker();
   private long nowNanos;
   private double cores;
-  private int saturatedNodes;
   private @Nullable Long quotaCutNanos;
-  private @Nullable Long peerSaturatedNanos;
 
   /** Whether a forecast rise caused the saturation. The peers then have load that reports lack. */
   private boolean beganWithRise;
@@ -82,9 +77,6 @@ final class Waits {
       quotaCutNanos = nowNanos;
     }
     cores = cluster.ownCapacity().cpu();
-    int saturated = cluster.reported.saturatedNodes();
-    peerSaturatedNanos = saturated > saturatedNodes ? Long.valueOf(nowNanos) : peerSaturatedNanos;
-    saturatedNodes = saturated;
     List<OverloadRisk> risks = cluster.risks();
     boolean present = !risks.isEmpty() && risks.getFirst().horizon().isZero();
     overloadNanos = since(overloadNanos, present || !state.overloadedLoops(own).isEmpty());
@@ -139,14 +131,10 @@ final class Waits {
         Obstacle.PATIENCE.lasting(left(MEASURED, overloadNanos)));
   }
 
-  /** After a jump, a fall or a relief, the averages would choose the wrong segments. */
+  /** After a jump or a relief, the averages would choose the wrong segments. */
   private @Nullable Hold ofChange(ProjectedCluster cluster) {
-    List<LoopLoad> loops = cluster.report(state.self).loops();
-    double latest = loops.stream().mapToDouble(loop -> loop.latest().busy()).sum();
-    double average = loops.stream().mapToDouble(LoopLoad::busy).sum();
     return Hold.first(
         Obstacle.LOAD_CHANGED.lasting(saturation.newForNanos(nowNanos)),
-        Obstacle.LOAD_CHANGED.when(latest > 0 && latest < FALLEN * average),
         reliefs.afterLoadMoved(MEASURED, cluster));
   }
 
@@ -169,16 +157,12 @@ final class Waits {
   }
 
   /** A copy slows both its nodes. That is worth it around a relief or a surge only if they wait. */
-  @Nullable Hold ofCopies(Urgency urgency, ProjectedCluster cluster) {
+  @Nullable Hold ofCopies(ProjectedCluster cluster) {
     boolean beginning =
         (surge.isExpected() && state.outlook.beginsEventWithin(PASSING))
             || state.outlook.hasRiseBegunWithin(PASSING);
     return Hold.first(
-        Obstacle.COPIES_NOT_DUE.when(beginning),
-        reliefs.afterLoadMoved(SETTLED, cluster),
-        urgency == Urgency.SURGE
-            ? Obstacle.COPIES_NOT_DUE.lasting(left(PASSING, peerSaturatedNanos))
-            : null);
+        Obstacle.COPIES_NOT_DUE.when(beginning), reliefs.afterLoadMoved(SETTLED, cluster));
   }
 
   /**

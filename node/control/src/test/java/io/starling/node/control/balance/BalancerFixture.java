@@ -50,7 +50,8 @@ abstract class BalancerFixture {
         .forEach(each ->
             forecasts.put(
                 each.segment(),
-                new SegmentForecast(List.of(new Prediction(0, 1, 0)), each.ahead().getFirst())));
+                new SegmentForecast(
+                    List.of(new Prediction(0, 1, world.forecastError)), each.ahead().getFirst())));
     balancer
         .outlook()
         .update(

@@ -336,6 +336,19 @@ class OverloadReliefTest extends BalancerFixture {
   }
 
   @ParameterizedTest
+  @CsvSource({"0, true", "0.5, false"})
+  void onlyASureForecastStartsCopies(double error, boolean copies) {
+    for (int segment = 0; segment < SEGMENTS; segment++) {
+      world.place(segment, 1, 0.5 * CORES / 16, 1 + segment % 3, 1 + segment % 3);
+    }
+    decide(world, 30);
+    world.forecastError = error;
+    ledBy(1).forEach(segment -> world.coresAhead.put(segment, 0.7 * CORES / 16));
+    decide(world, 10);
+    assertEquals(copies, !pending(world, MoveKind.BALANCE).isEmpty());
+  }
+
+  @ParameterizedTest
   @CsvSource({"20, true", "3600, false"})
   void afterABurstOnlyAnImminentEventShortensTheWait(int secondsAhead, boolean moves) {
     balancer.pause(true, nowMillis);

@@ -44,6 +44,9 @@ final class World {
   /** What a segment will ask for in an hour, where that is foreseen. */
   final TreeMap<Integer, Double> coresAhead = new TreeMap<>();
 
+  /** The standard deviation of each segment's forecast, as a share of it. */
+  double forecastError;
+
   final TreeMap<Integer, List<Integer>> coAccessed = new TreeMap<>();
   final TreeMap<NodeId, Double> lagMillis = new TreeMap<>();
   final TreeMap<NodeId, NodeLifecycle> leaves = new TreeMap<>();
