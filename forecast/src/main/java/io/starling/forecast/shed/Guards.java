@@ -20,6 +20,9 @@ final class Guards<N extends Comparable<N>> {
    */
   private static final double COPY_MIN = 0.02;
 
+  /** Below this, a copy needs a third of the busiest one's load. It would delay the next step. */
+  private static final double COPY_ENOUGH = 0.05;
+
   /** Of the source's load. A larger segment may end an overload even if it is a small one. */
   private static final double NEGLIGIBLE_MAX = 0.01;
 
@@ -48,11 +51,18 @@ final class Guards<N extends Comparable<N>> {
 
   /** The share of this node's load below which one of these segments is not worth a move. */
   double leastShare(List<Shift<N>> all) {
-    if (urgency == Urgency.SHED) {
+    if (urgency == Urgency.SHED || all.isEmpty()) {
       return 0;
     }
-    double least = NegligibleLoads.smallestThatCounts(all.stream().map(Shift::shareOfOwn).toList());
-    return urgency.isRelief() ? least : Math.min(NEGLIGIBLE_MAX, least);
+    List<Double> shares = all.stream().map(Shift::shareOfOwn).toList();
+    double least = NegligibleLoads.smallestThatCounts(shares);
+    if (!urgency.isRelief()) {
+      return Math.min(NEGLIGIBLE_MAX, least);
+    }
+    double busiest = shares.stream().filter(each -> each <= DOMINANT).reduce(0.0, Math::max);
+    return all.getFirst().roleOnly()
+        ? least
+        : Math.max(least, Math.clamp(busiest / 3, COPY_MIN, COPY_ENOUGH));
   }
 
   /** Against moving a segment, wherever it goes. */
@@ -68,7 +78,7 @@ final class Guards<N extends Comparable<N>> {
     if (urgency.isRelief() && shift.shareOfOwn() > DOMINANT) {
       return Verdict.DOMINANT;
     }
-    if (shift.shareOfOwn() < Math.max(leastShare, copy && urgency.isRelief() ? COPY_MIN : 0)) {
+    if (shift.shareOfOwn() < leastShare) {
       return Verdict.BELOW_BAR;
     }
     if (copy && !urgency.isRelief() && cluster.node(cluster.self()).distrusted()) {

@@ -218,6 +218,20 @@ class SaturationReliefTest extends BalancerFixture {
   }
 
   @Test
+  void smallCopiesDoNotFollowALargeOne() {
+    world.nodes.add(id(4));
+    world.loopCounts.put(id(4), 4);
+    decide(world, 5);
+    world.backupShare = 0.75;
+    saturate(0.36);
+    List.of(0, 12, 24, 36).forEach(segment -> world.cores.put(segment, 0.19));
+    List.of(12, 24, 36)
+        .forEach(segment -> balancer.moved(new Moved(segment, 1, 0), nowMillis + 2000));
+    decide(world, 2);
+    assertEquals(Set.of(0), leaving());
+  }
+
+  @Test
   void aReliefIsNotRolledBack() {
     saturate(1);
     decide(world);
