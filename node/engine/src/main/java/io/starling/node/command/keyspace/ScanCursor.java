@@ -120,7 +120,7 @@ public record ScanCursor(int segment, long place, Pass pass, long descents) {
       return new ScanCursor(segment, nextPlace, pass, descents);
     }
     if (segment + 1 < layout.segmentCount()) {
-      return new ScanCursor(segment + 1, 0, pass, descents);
+      return startOf(segment + 1);
     }
     if (pass != Pass.FIRST) {
       return null;
@@ -128,6 +128,11 @@ public record ScanCursor(int segment, long place, Pass pass, long descents) {
     return layout.lastRelayedDescent() > descents
         ? new ScanCursor(lowestRefilled(layout), 0, Pass.FIRST, layout.state().getDescents())
         : new ScanCursor(0, 0, Pass.SECOND, descents);
+  }
+
+  /** The start of another segment in the same pass. */
+  public ScanCursor startOf(int other) {
+    return new ScanCursor(other, 0, pass, descents);
   }
 
   /** This cursor, or the next one in a segment that is wanted; null if the scan ends before. */

@@ -59,6 +59,7 @@ final class KeysSearch {
   private final BitSet segments = new BitSet();
 
   private SegmentLayout layout;
+  private ReadAhead ahead;
   private ScanCursor at = ScanCursor.START;
   private ReplyBuffer found = new ReplyBuffer();
 
@@ -92,6 +93,7 @@ final class KeysSearch {
     this.levels = caller.levels();
     this.context = caller.context();
     this.reply = reply;
+    this.ahead = new ReadAhead(router, this::firstQuestion);
   }
 
   void start() {
@@ -112,7 +114,8 @@ final class KeysSearch {
     IntStream.range(0, layout.segmentCount()).filter(covers).forEach(segments::set);
     SegmentRequest first = questionAt(at.under(layout));
     if (first != null) {
-      new SegmentWalk(router, this::after).start(first);
+      ahead = new ReadAhead(router, this::firstQuestion);
+      new SegmentWalk(ahead, this::after).start(first);
     }
   }
 
@@ -130,9 +133,17 @@ final class KeysSearch {
       return null;
     }
     at = next;
-    byte[] place = WholeKeyspace.ascii(Long.toString(at.placeToAsk(layout)));
+    return question(at);
+  }
+
+  private SegmentRequest firstQuestion(int segment) {
+    return question(at.startOf(segment));
+  }
+
+  private SegmentRequest question(ScanCursor cursor) {
+    byte[] place = WholeKeyspace.ascii(Long.toString(cursor.placeToAsk(layout)));
     List<byte[]> arguments = List.of(SCAN, place, MATCH, pattern, COUNT, PAGE_SIZE);
-    return new SegmentRequest(at.segment(), arguments, levels)
+    return new SegmentRequest(cursor.segment(), arguments, levels)
         .in(context.routedBy(layout.version()));
   }
 
@@ -151,7 +162,15 @@ final class KeysSearch {
     if (bytes > Math.max(FREE_BYTES, shareBytes) && !growShare(bytes)) {
       return null;
     }
-    return questionAt(at.after(page.nextPlace(), layout));
+    SegmentRequest next = questionAt(at.after(page.nextPlace(), layout));
+    if (next != null && page.isLast()) {
+      // Answers that came early are outside the share, so about as much as is free.
+      long segmentBytes = bytes / segments.get(0, at.segment() + 1).cardinality();
+      ahead.advance(
+          IntStream.range(at.segment(), layout.segmentCount()).filter(segments::get),
+          FREE_BYTES / Math.max(1, segmentBytes));
+    }
+    return next;
   }
 
   /** Each further walk needs a later layout, which bounds their number. */

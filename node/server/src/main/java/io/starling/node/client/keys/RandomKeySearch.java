@@ -7,8 +7,10 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
  * RANDOMKEY: a random place of a random segment, and the segments after it while they are empty.
@@ -21,7 +23,7 @@ final class RandomKeySearch {
   private final int[] segments;
   private final Levels levels;
   private final ReplyReceiver reply;
-  private int asked;
+  private int answers;
 
   RandomKeySearch(SegmentRouter router, int[] segments, Levels levels, ReplyReceiver reply) {
     this.router = router;
@@ -37,19 +39,19 @@ final class RandomKeySearch {
     }
     int first = random.nextInt(segments.length);
     byte[] place = WholeKeyspace.ascii(Long.toString(random.nextLong(SegmentView.CURSOR_LIMIT)));
-    new SegmentWalk(router, answer -> after(answer, first, place)).start(question(first, place));
-  }
-
-  private SegmentRequest question(int first, byte[] place) {
-    int segment = segments[(first + asked++) % segments.length];
-    return new SegmentRequest(segment, List.of(RANDOM, place), levels);
-  }
-
-  private @Nullable SegmentRequest after(Reply answer, int first, byte[] place) {
-    if (answer instanceof Reply.Nil && asked < segments.length) {
-      return question(first, place);
-    }
-    reply.receive(answer);
-    return null;
+    IntFunction<SegmentRequest> question =
+        segment -> new SegmentRequest(segment, List.of(RANDOM, place), levels);
+    IntUnaryOperator segmentAt = step -> segments[(first + step) % segments.length];
+    ReadAhead ahead = new ReadAhead(router, question);
+    SegmentWalk.Steps steps =
+        answer -> {
+          if (!(answer instanceof Reply.Nil) || ++answers == segments.length) {
+            reply.receive(answer);
+            return null;
+          }
+          ahead.advance(IntStream.range(answers, segments.length).map(segmentAt), answers);
+          return question.apply(segmentAt.applyAsInt(answers));
+        };
+    new SegmentWalk(ahead, steps).start(question.apply(segments[first]));
   }
 }

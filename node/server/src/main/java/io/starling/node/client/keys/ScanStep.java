@@ -39,7 +39,7 @@ final class ScanStep {
   private final List<byte[]> arguments;
   private final Levels levels;
   private final List<Reply> found = new ArrayList<>();
-  private int questions;
+  private int answers;
   private int partialAnswers;
 
   ScanStep(
@@ -60,7 +60,8 @@ final class ScanStep {
     if (start == null) {
       reply.receive(answer(ScanCursor.START));
     } else {
-      new SegmentWalk(router, new Progress(start, reply)).start(question(start));
+      Progress progress = new Progress(start, reply);
+      new SegmentWalk(progress.ahead, progress).start(question(start));
     }
   }
 
@@ -72,7 +73,6 @@ final class ScanStep {
   }
 
   private SegmentRequest question(ScanCursor cursor) {
-    questions++;
     List<byte[]> question = new ArrayList<>(arguments);
     question.set(0, SCAN);
     question.set(1, WholeKeyspace.ascii(Long.toString(cursor.placeToAsk(layout))));
@@ -100,6 +100,7 @@ final class ScanStep {
   private final class Progress implements SegmentWalk.Steps {
     private final ReplyReceiver reply;
     private final long wanted = wantedCount();
+    private final ReadAhead ahead = new ReadAhead(router, this::firstQuestion);
     private ScanCursor at;
 
     private Progress(ScanCursor start, ReplyReceiver reply) {
@@ -109,8 +110,9 @@ final class ScanStep {
 
     @Override
     public @Nullable SegmentRequest after(Reply answer) {
+      answers++;
       if (!(answer instanceof Reply.Array array)) {
-        reply.receive(Misrouted.isStale(answer) && questions > 1 ? answer(at) : answer);
+        reply.receive(Misrouted.isStale(answer) && answers > 1 ? answer(at) : answer);
         return null;
       }
       SegmentPage page = SegmentPage.of(array);
@@ -122,13 +124,26 @@ final class ScanStep {
         return null;
       }
       if (found.size() >= wanted
-          || questions == QUESTIONS_MAX
+          || answers == QUESTIONS_MAX
           || partialAnswers == PARTIAL_ANSWERS_MAX) {
         reply.receive(answer(next));
         return null;
       }
       at = next;
+      if (page.isLast()) {
+        int index = Arrays.binarySearch(segments, next.segment());
+        ahead.advance(Arrays.stream(segments, index, segments.length), segmentsNeeded());
+      }
       return question(next);
+    }
+
+    private SegmentRequest firstQuestion(int segment) {
+      return question(at.startOf(segment));
+    }
+
+    /** Beyond the next one, if they hold as many keys as those so far. */
+    private long segmentsNeeded() {
+      return (long) ((double) (wanted - found.size()) * answers / found.size());
     }
   }
 }

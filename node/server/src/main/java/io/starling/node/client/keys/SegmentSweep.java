@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class SegmentSweep implements ReplyReceiver {
   /** Segments asked at a time: enough to hide the way there and back, too few to fill a queue. */
-  private static final int WINDOW = 32;
+  static final int WINDOW = 32;
 
   private final SegmentRouter router;
   private final int[] segments;

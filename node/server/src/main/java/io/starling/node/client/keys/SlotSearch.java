@@ -6,6 +6,7 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +31,31 @@ final class SlotSearch {
   }
 
   void count(ReplyReceiver reply) {
-    new SegmentWalk(router, answer -> afterCount(answer, reply)).start(question(COUNT, 0));
+    walk(COUNT, answer -> afterCount(answer, reply));
   }
 
   void keys(long keyCountMax, ReplyReceiver reply) {
-    new SegmentWalk(router, answer -> afterKeys(answer, keyCountMax, reply))
-        .start(question(KEYS, 0));
+    walk(KEYS, answer -> afterKeys(answer, keyCountMax, reply));
   }
 
-  private SegmentRequest question(byte[] name, long place) {
+  private void walk(byte[] name, SegmentWalk.Steps steps) {
+    ReadAhead ahead = new ReadAhead(router, segment -> question(segment, name, 0));
+    SegmentWalk.Steps reading =
+        answer -> {
+          int before = at;
+          SegmentRequest next = steps.after(answer);
+          if (next != null && at > before) {
+            ahead.advance(Arrays.stream(segments, at, segments.length), segments.length);
+          }
+          return next;
+        };
+    new SegmentWalk(ahead, reading).start(question(segments[0], name, 0));
+  }
+
+  private SegmentRequest question(int segment, byte[] name, long place) {
     byte[] cursor = WholeKeyspace.ascii(Long.toString(place));
     byte[] wanted = WholeKeyspace.ascii(Integer.toString(slot));
-    return new SegmentRequest(segments[at], List.of(name, wanted, cursor), levels);
+    return new SegmentRequest(segment, List.of(name, wanted, cursor), levels);
   }
 
   private @Nullable SegmentRequest afterCount(Reply answer, ReplyReceiver reply) {
@@ -55,7 +69,7 @@ final class SlotSearch {
       reply.receive(Reply.number(count));
       return null;
     }
-    return question(COUNT, page.nextPlace());
+    return question(segments[at], COUNT, page.nextPlace());
   }
 
   private @Nullable SegmentRequest afterKeys(Reply answer, long keyCountMax, ReplyReceiver reply) {
@@ -73,6 +87,6 @@ final class SlotSearch {
       reply.receive(new Reply.Array(found));
       return null;
     }
-    return question(KEYS, page.nextPlace());
+    return question(segments[at], KEYS, page.nextPlace());
   }
 }
