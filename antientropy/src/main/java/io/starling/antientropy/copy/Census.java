@@ -27,8 +27,6 @@ public final class Census {
   /** Stands for all spaces together. At feature level 1 they are all database 0. */
   public static final long ANY_SPACE = -1;
 
-  private static final int SMALL_VALUE_BYTES_MAX = 16 << 10;
-
   private record Space(KeyTally tally, RankCounts ranks) {
     Space() {
       this(new KeyTally(), new RankCounts());
@@ -103,14 +101,14 @@ public final class Census {
   /** Like {@link #replace} for a page that stays one, by the lengths of its values. */
   void resizePage(int oldLength, int length) {
     pageBytes += length - oldLength;
-    largeValues += length > SMALL_VALUE_BYTES_MAX ? 1 : 0;
-    largeValues -= oldLength > SMALL_VALUE_BYTES_MAX ? 1 : 0;
+    largeValues += length > EntryHeader.SMALL_VALUE_BYTES_MAX ? 1 : 0;
+    largeValues -= oldLength > EntryHeader.SMALL_VALUE_BYTES_MAX ? 1 : 0;
   }
 
   private static boolean countAlike(EntryHeader old, EntryHeader now) {
     return old.isHead()
         && now.isHead()
-        && old.valueFlags() == now.valueFlags()
+        && (old.flags() | EntryHeader.BATCH) == (now.flags() | EntryHeader.BATCH)
         && old.valueLength() == now.valueLength()
         && old.expireAtMillis() == now.expireAtMillis();
   }
@@ -130,7 +128,7 @@ public final class Census {
   }
 
   private void count(Key key, EntryHeader header, int sign) {
-    largeValues += header.valueLength() > SMALL_VALUE_BYTES_MAX ? sign : 0;
+    largeValues += header.hasLargeValue() ? sign : 0;
     if (header.isHead()) {
       all.count(key, header, sign);
       spaceOf(key).tally.count(key, header, sign);

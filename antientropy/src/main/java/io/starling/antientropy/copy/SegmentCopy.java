@@ -1,6 +1,7 @@
 package io.starling.antientropy.copy;
 
 import io.starling.antientropy.merkle.MerkleTree;
+import io.starling.storage.entry.CompressedString;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -323,8 +324,24 @@ public final class SegmentCopy {
     return store.hotPage(key);
   }
 
+  /** The length of an entry's value as clients see it. Reads it only if it is compressed. */
+  public int expandedLength(Key key, EntryHeader header) {
+    return header.isCompressed()
+        ? CompressedString.length((from, to) -> range(key, from, to), header.valueLength())
+        : header.valueLength();
+  }
+
+  /** A range of the value as clients see it. */
+  public byte[] expandedRange(Key key, int from, int to) {
+    EntryHeader header = header(key);
+    return header != null && header.isCompressed()
+        ? CompressedString.range(
+            (start, end) -> range(key, start, end), header.valueLength(), from, to)
+        : range(key, from, to);
+  }
+
   /** See {@link SegmentStore#range}. */
-  public byte[] range(Key key, int from, int to) {
+  private byte[] range(Key key, int from, int to) {
     return entries.store().range(key, from, to);
   }
 

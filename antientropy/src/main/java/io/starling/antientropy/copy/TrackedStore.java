@@ -179,7 +179,7 @@ final class TrackedStore {
     if (now.expireAtMillis != EntryHeader.NEVER) {
       deadlines.add(now.keyHash, now.expireAtMillis);
     }
-    if ((now.flags & EntryHeader.EXPIRING_FIELDS) != 0) {
+    if (EntryHeader.hasExpiringFields(now.flags)) {
       deadlines.add(now.keyHash, FieldDeadlines.endingAt(now.keyBytes, now.end).firstMillis());
     }
     saw(now.epoch, now.sequence);

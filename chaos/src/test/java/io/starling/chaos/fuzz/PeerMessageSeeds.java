@@ -1,5 +1,6 @@
 package io.starling.chaos.fuzz;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.antientropy.stream.FrameCodec;
 import io.starling.antientropy.stream.FrameItem;
@@ -199,6 +200,8 @@ public final class PeerMessageSeeds {
             new ReplicaMessage.Append(5, 3, new Write.Purge(VERSION, new Version(3, 9))),
             new ReplicaMessage.Appended(5, 3, 17, true),
             new ReplicaMessage.AppendRefused(5, 3, 17, Shortage.MEMORY),
+            new ReplicaMessage.AppendDelta(5, 3, 17, ByteString.copyFromUtf8("delta")),
+            new ReplicaMessage.AppendWanted(5, 3, 17),
             new ReplicaMessage.Gather(CONFIGURATION),
             new ReplicaMessage.Departing(CONFIGURATION),
             new ReplicaMessage.DepartureNoted(5, 4),

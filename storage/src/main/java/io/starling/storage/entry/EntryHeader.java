@@ -8,8 +8,8 @@ package io.starling.storage.entry;
  *     {@link #NEVER} if it does not expire. A deadline that has passed only hides the entry: it is
  *     gone when the primary's tombstone says so
  * @param flags a {@link ValueType}, and any of {@link #TOMBSTONE}, {@link #BATCH}, {@link
- *     #PASSING}, {@link #PAGED} and {@link #EXPIRING_FIELDS}
- * @param valueLength in bytes, 0 to 8 MiB
+ *     #PASSING}, {@link #PAGED}, {@link #EXPIRING_FIELDS} and {@link #COMPRESSED}
+ * @param valueLength as stored, in bytes, 0 to 8 MiB
  * @param valueHash {@link Entry#hashValue} of the value
  */
 public record EntryHeader(
@@ -32,6 +32,15 @@ public record EntryHeader(
   /** Flag: the head of a hash ends with {@link FieldDeadlines}. From feature level 3. */
   public static final int EXPIRING_FIELDS = 1 << 7;
 
+  /**
+   * Flag: the value of a plain string is a {@link CompressedString}. It shares its bit with {@link
+   * #EXPIRING_FIELDS}, and the type tells them apart. From feature level 5.
+   */
+  public static final int COMPRESSED = EXPIRING_FIELDS;
+
+  /** Requests for longer values are paced. */
+  public static final int SMALL_VALUE_BYTES_MAX = 16 << 10;
+
   /** Every flag that has a meaning. */
   public static final int KNOWN_FLAGS =
       TOMBSTONE | BATCH | ValueType.MASK | PAGED | PASSING | EXPIRING_FIELDS;
@@ -43,6 +52,7 @@ public record EntryHeader(
   public static boolean arePlausible(int flags, int valueLength) {
     return (flags & ~KNOWN_FLAGS) == 0
         && ((flags & EXPIRING_FIELDS) == 0
+            || (isCompressed(flags) && valueLength >= CompressedString.STORED_BYTES_MIN)
             || ((flags & ~(BATCH | PAGED | EXPIRING_FIELDS)) == ValueType.HASH.flags()
                 && valueLength >= FieldDeadlines.BYTES));
   }
@@ -73,12 +83,34 @@ public record EntryHeader(
   }
 
   public boolean hasExpiringFields() {
-    return (flags & EXPIRING_FIELDS) != 0;
+    return hasExpiringFields(flags);
   }
 
-  /** The flags that describe the value: its type, {@link #PAGED} and {@link #EXPIRING_FIELDS}. */
+  /** Whether these are the flags of a hash with {@link #EXPIRING_FIELDS}. */
+  public static boolean hasExpiringFields(int flags) {
+    return (flags & EXPIRING_FIELDS) != 0 && !isCompressed(flags);
+  }
+
+  public boolean isCompressed() {
+    return isCompressed(flags);
+  }
+
+  /** Whether these are the flags of a string that is {@link #COMPRESSED}. */
+  public static boolean isCompressed(int flags) {
+    return (flags & ~BATCH) == COMPRESSED;
+  }
+
+  /** Whether the value as clients see it has more than {@link #SMALL_VALUE_BYTES_MAX}. */
+  public boolean hasLargeValue() {
+    return isCompressed() ? valueLength % 2 == 1 : valueLength > SMALL_VALUE_BYTES_MAX;
+  }
+
+  /**
+   * The flags that describe the value as clients see it: its type, {@link #PAGED} and {@link
+   * #EXPIRING_FIELDS}.
+   */
   public int valueFlags() {
-    return flags & (ValueType.MASK | PAGED | EXPIRING_FIELDS);
+    return isCompressed() ? 0 : flags & (ValueType.MASK | PAGED | EXPIRING_FIELDS);
   }
 
   public boolean expires() {

@@ -4,7 +4,6 @@ import static io.starling.storage.record.RecordLayout.INT;
 
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
-import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -113,9 +112,10 @@ public final class EntryRecord extends EntryView {
     if ((stored & EntryHeader.TOMBSTONE) == 0) {
       return valueLength >= 0;
     }
-    return (RecordLayout.entryFlags(stored) & EntryHeader.TOMBSTONE) != 0
+    int flags = RecordLayout.entryFlags(stored);
+    return (flags & EntryHeader.TOMBSTONE) != 0
         ? valueLength == 0
-        : valueLength >= FieldDeadlines.BYTES;
+        : EntryHeader.arePlausible(flags, valueLength);
   }
 
   /** Moves to the record at an offset. */

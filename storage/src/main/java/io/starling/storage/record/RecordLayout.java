@@ -39,6 +39,7 @@ public final class RecordLayout {
   /** The bits that can stand for other flags; see {@link #storedFlags}. */
   static final int SHARED_BITS = EntryHeader.PAGED | EntryHeader.TOMBSTONE;
 
+  private static final int COMPRESSED = EntryHeader.TOMBSTONE | ValueType.LIST.flags();
   private static final long EPOCH_MAX = 0xffff_ffffL;
 
   /** Little-endian numbers in an array of bytes. */
@@ -57,10 +58,14 @@ public final class RecordLayout {
   }
 
   /**
-   * The byte is full, so two flags take combinations that mean nothing else. PASSING is stored in
+   * The byte is full, so three flags take combinations that mean nothing else. PASSING is stored in
    * the bit of PAGED, and EXPIRING_FIELDS in that of TOMBSTONE, since a tombstone has no type.
+   * COMPRESSED is stored as the tombstone of a list.
    */
   private static int storedFlags(int flags) {
+    if (EntryHeader.isCompressed(flags)) {
+      return COMPRESSED | (flags & EntryHeader.BATCH);
+    }
     int stored =
         (flags & ENTRY_FLAGS)
             | ((flags & EntryHeader.PASSING) != 0 ? EntryHeader.PAGED : 0)
@@ -80,6 +85,9 @@ public final class RecordLayout {
   /** The inverse of {@link #storedFlags}. */
   static int entryFlags(int stored) {
     int flags = stored & ENTRY_FLAGS;
+    if ((flags & ~EntryHeader.BATCH) == COMPRESSED) {
+      return EntryHeader.COMPRESSED | (flags & EntryHeader.BATCH);
+    }
     if ((flags & EntryHeader.TOMBSTONE) != 0 && ValueType.ofFlags(flags) == ValueType.HASH) {
       return (flags & ~EntryHeader.TOMBSTONE) | EntryHeader.EXPIRING_FIELDS;
     }

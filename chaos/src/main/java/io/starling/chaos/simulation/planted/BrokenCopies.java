@@ -83,6 +83,22 @@ final class BrokenCopies {
     }
   }
 
+  /** A backup that cannot rebuild a write acknowledges it, instead of asking for it. */
+  static final class SkipsDeltasWithoutBase extends ForwardingOutput {
+    SkipsDeltasWithoutBase(ShardOutput real) {
+      super(real);
+    }
+
+    @Override
+    public void send(NodeId to, ReplicaMessage message) {
+      super.send(
+          to,
+          message instanceof ReplicaMessage.AppendWanted(int segment, long epoch, long sequence)
+              ? new ReplicaMessage.Appended(segment, epoch, sequence, /* counts= */ true)
+              : message);
+    }
+  }
+
   /** A write of several keys is sent without its first one. */
   static final class SendsPartOfAGroup extends ForwardingOutput {
     SendsPartOfAGroup(ShardOutput real) {

@@ -176,6 +176,10 @@ public enum PlantedBug {
       List.of(I3, I15),
       "a group of writes is sent without one of its keys, so backups keep the replaced value",
       BrokenCopies.SendsPartOfAGroup::new),
+  UNAPPLIED_DELTA(
+      List.of(I3, I15),
+      "a backup that lacks the base of a delta acknowledges the write",
+      BrokenCopies.SkipsDeltasWithoutBase::new),
   MERGE_BELIEVES_ALL(
       List.of(I11), "every replica claims to be up to date", BrokenCopies.ClaimsToBeUpToDate::new),
   UNFINISHED_AGREEMENT(

@@ -13,6 +13,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.lua.LuaEngine;
 import io.starling.node.lua.LuaSettings;
 import io.starling.node.script.Scripting;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import java.util.SplittableRandom;
@@ -68,6 +69,12 @@ public final class SimulatedServices implements CommandServices {
   @Override
   public KnownLayout layouts() {
     return layouts;
+  }
+
+  /** Values are too short to gain. Segments move between nodes that compress and others. */
+  @Override
+  public Compression compression() {
+    return machine % 2 == 0 ? Compression.ALWAYS : Compression.NO;
   }
 
   @Override

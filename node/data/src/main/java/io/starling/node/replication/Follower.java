@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.antientropy.delta.DeltaDecoder;
 import io.starling.forecast.shed.Rendezvous;
 import io.starling.gossip.agreement.AgreementMessage.Propose;
 import io.starling.gossip.agreement.Configuration;
@@ -9,7 +10,9 @@ import io.starling.node.replication.protocol.ReadReceiver;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
 import io.starling.node.replication.protocol.ReplicaMessage.BarrierReached;
@@ -33,6 +36,8 @@ import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
+import io.starling.storage.entry.Write;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
@@ -116,6 +121,7 @@ final class Follower implements Role {
     }
     switch (message) {
       case Append append when fromPrimary -> append(append);
+      case AppendDelta delta when fromPrimary -> append(delta);
       case Gather gather when fromPrimary -> summarise();
       case Sync step -> sync.receive(from, step.step());
       case Barrier barrier when fromPrimary -> barrier(barrier);
@@ -137,6 +143,8 @@ final class Follower implements Role {
       case EntryReply strayed -> {}
       case VersionsWanted wanted -> FollowerReadValidator.refuseAll(replica, context, from, wanted);
       case Append strayed -> {}
+      case AppendDelta strayed -> {}
+      case AppendWanted strayed -> {}
       case Gather strayed -> {}
       case Barrier strayed -> {}
       case Stage strayed -> {}
@@ -198,6 +206,19 @@ final class Follower implements Role {
     ConfirmedReads waiting = reads;
     if (waiting != null) {
       waiting.told(answer);
+    }
+  }
+
+  private void append(AppendDelta message) {
+    SegmentCopy copy = replica.copy();
+    Version version = new Version(message.epoch(), message.sequence());
+    Write write = copy == null ? null : DeltaDecoder.decode(message.delta(), version, copy);
+    if (write != null) {
+      append(new Append(message.segment(), message.epoch(), write));
+    } else {
+      context
+          .output()
+          .send(primary, new AppendWanted(message.segment(), message.epoch(), message.sequence()));
     }
   }
 

@@ -3,7 +3,9 @@ package io.starling.node.replication;
 import io.starling.node.quota.Shortage;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
 import io.starling.node.replication.protocol.ReplicaMessage.BarrierReached;
@@ -87,6 +89,7 @@ final class FollowerMessages {
         lagging.distrustIf(!appended.counts(), follower);
         handover.goOn();
       }
+      case AppendWanted wanted -> stream.delivery().sendWhole(follower, wanted.sequence());
       case AppendRefused refused -> follower.refused(refused.sequence(), refused.shortage());
       case MemoryFull full -> context.peers().reported(from, Shortage.MEMORY);
       case Sync step -> {
@@ -127,6 +130,7 @@ final class FollowerMessages {
       case DepartureNoted ignored -> {}
       case Release ignored -> {}
       case Append ignored -> {}
+      case AppendDelta ignored -> {}
       case Gather ignored -> {}
       case Barrier ignored -> {}
       case ConfigurationWanted answered -> {}

@@ -38,6 +38,7 @@ final class FollowerProgress {
   private long followsSinceNanos;
   private long acknowledgedTo;
   private long acknowledgedAtNanos;
+  private long deltasFrom;
 
   /**
    * @param slot bit of this recipient in the sets of holders; 0 is the primary itself
@@ -175,6 +176,19 @@ final class FollowerProgress {
     return sequence > acknowledgedTo
         && acknowledgedTo > 0
         && acknowledgedAtNanos - silentSinceNanos > 0;
+  }
+
+  /** Whether it should hold what the next write replaces. */
+  boolean takesDeltas() {
+    return state == State.IN_SYNC && acknowledgedTo >= deltasFrom;
+  }
+
+  /**
+   * It lacks a base. Each delta of a busy key would arrive ahead of the write that it rests on, so
+   * it gets whole writes until it has caught up with this sequence.
+   */
+  void lacksBaseUntil(long sequence) {
+    deltasFrom = sequence;
   }
 
   /** How far it has read what it was sent. */

@@ -16,6 +16,7 @@ import io.starling.node.replication.protocol.ReadReceiver;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Departing;
@@ -145,7 +146,8 @@ public final class Replica implements SegmentLocks.RequestServer {
 
   /** Handles a message of another replica. */
   public void receive(NodeId from, ReplicaMessage message) {
-    if (message instanceof Append || message instanceof Appended) {
+    boolean write = message instanceof Append || message instanceof AppendDelta;
+    if (write || message instanceof Appended) {
       schedule.used(segment);
     } else {
       schedule.wake(segment);
@@ -168,7 +170,7 @@ public final class Replica implements SegmentLocks.RequestServer {
         context.output().send(from, new DepartureNoted(segment, known));
       }
     } else {
-      if (message instanceof Append) {
+      if (write) {
         heat.used(context.nanos());
       }
       damage.tryReceive(toRole, from, message);

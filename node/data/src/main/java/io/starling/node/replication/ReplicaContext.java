@@ -1,5 +1,6 @@
 package io.starling.node.replication;
 
+import io.starling.antientropy.delta.DeltaEncoder;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.cleanup.CleanupBudget;
 import io.starling.node.eviction.Eviction;
@@ -56,6 +57,7 @@ public final class ReplicaContext {
   private final HotKeys hotKeys = new HotKeys();
   private final KeyspaceCounters keyspace = new KeyspaceCounters();
   private final ReplicationBacklog backlog = new ReplicationBacklog();
+  private final DeltaEncoder deltas = new DeltaEncoder();
   private final Eviction eviction;
   private final CleanupBudget cleanup = new CleanupBudget();
   private final TickSchedule schedule;
@@ -164,6 +166,10 @@ public final class ReplicaContext {
   /** When this loop last heard from each peer. */
   public PeerLiveness peers() {
     return peers;
+  }
+
+  DeltaEncoder deltas() {
+    return deltas;
   }
 
   /** Which peers have been slow recently. */

@@ -51,8 +51,12 @@ public final class ReplicaLoad {
     long bytes = 0;
     try {
       for (byte[] key : command.keys().keysOf(request.arguments())) {
-        EntryHeader stored = copy.header(StoredKeys.head(space, Key.of(key)));
-        bytes += stored == null ? 0 : stored.valueLength();
+        Key head = StoredKeys.head(space, Key.of(key));
+        EntryHeader stored = copy.header(head);
+        if (stored != null) {
+          bytes +=
+              stored.hasLargeValue() ? copy.expandedLength(head, stored) : stored.valueLength();
+        }
       }
     } catch (DamagedEntryException | StoreFailedException damaged) {
       // Evaluating the request reports the damage and starts the repair.

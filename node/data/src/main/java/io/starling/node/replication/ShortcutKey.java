@@ -9,6 +9,8 @@ import io.starling.node.replication.protocol.Now;
 import io.starling.node.resp.PackedDecoder;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.transaction.participant.RecentChanges;
+import io.starling.storage.entry.CompressedString;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Version;
@@ -89,13 +91,23 @@ final class ShortcutKey implements Shortcut.OneKey {
       return Found.NOTHING;
     }
     long deadline = lookup.expireAtMillis;
-    return isSmallString() && (deadline == EntryHeader.NEVER || now.wallMillis() < deadline)
-        ? Found.STRING
-        : Found.OTHER;
+    if (!isSmallString() || (deadline != EntryHeader.NEVER && now.wallMillis() >= deadline)) {
+      return Found.OTHER;
+    }
+    return withValue && EntryHeader.isCompressed(lookup.flags) ? expand() : Found.STRING;
+  }
+
+  private Found expand() {
+    if (CompressedString.length(lookup.value()) > VALUE_BYTES_MAX) {
+      return Found.OTHER;
+    }
+    lookup.setValue(CompressedString.expand(lookup.value()));
+    return Found.STRING;
   }
 
   private boolean isSmallString() {
-    return (lookup.flags & ~EntryHeader.BATCH) == 0 && lookup.valueLength <= VALUE_BYTES_MAX;
+    return (lookup.flags & ~(EntryHeader.BATCH | EntryHeader.COMPRESSED)) == 0
+        && lookup.valueLength <= VALUE_BYTES_MAX;
   }
 
   /**
@@ -176,8 +188,13 @@ final class ShortcutKey implements Shortcut.OneKey {
   }
 
   /** The change as a write of its own. */
-  Write.Put toWrite(Version version) {
+  Write.Put toWrite(Version version, Compression compression) {
     byte[] bytes = Objects.requireNonNull(newBytes);
+    byte[] compressed = compression.apply(bytes, newOffset, newLength);
+    if (compressed != null) {
+      Entry entry = Entry.of(version, newExpireAtMillis, EntryHeader.COMPRESSED, compressed);
+      return new Write.Put(version, EncodedEntries.ofOne(lookup, entry.header(), compressed, 0));
+    }
     EntryHeader header =
         new EntryHeader(
             version,

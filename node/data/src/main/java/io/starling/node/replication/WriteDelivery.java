@@ -1,10 +1,14 @@
 package io.starling.node.replication;
 
+import com.google.protobuf.ByteString;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.entry.Version;
+import io.starling.storage.entry.Write;
+import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,26 +55,60 @@ final class WriteDelivery {
     this.previousSequence = inherited != null ? inherited.sequence() : 0;
   }
 
-  void send(PendingWrite write) {
+  /** The delta of a write that is not yet applied; null if it gains little, or nobody takes it. */
+  @Nullable ByteString deltaOf(Write write) {
+    if (!(write instanceof Write.Put put)
+        || configuration.featureLevel() < FeatureLevel.RESTORABLE
+        || !isConsecutive(write.version())) {
+      return null;
+    }
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.takesDeltas()) {
+        return context.deltas().encode(put.entries(), replica.ownCopy());
+      }
+    }
+    return null;
+  }
+
+  private boolean isConsecutive(Version version) {
+    return previousEpoch == version.epoch() && previousSequence == version.sequence() - 1;
+  }
+
+  void send(PendingWrite write, @Nullable ByteString delta) {
     Version version = write.write().version();
-    boolean consecutive =
-        previousEpoch == version.epoch() && previousSequence == version.sequence() - 1;
-    if (!consecutive && replica.order().isEnforced()) {
+    if (!isConsecutive(version) && replica.order().isEnforced()) {
       write.follows(new Version(previousEpoch, previousSequence));
     }
     reached(version);
     Append append = append(write);
     ReplicaOutput output = context.output();
     List<FollowerProgress> all = followers.all();
-    int recipients = 0;
+    long bytes = 0;
     for (int i = 0; i < all.size(); i++) {
       FollowerProgress follower = all.get(i);
-      if (follower.takesWrites()) {
-        recipients++;
+      if (delta != null && follower.takesDeltas()) {
+        bytes += delta.size();
+        output.send(
+            follower.node(),
+            new AppendDelta(append.segment(), append.epoch(), write.sequence(), delta));
+      } else if (follower.takesWrites()) {
+        bytes += write.bytes();
         output.send(follower.node(), append);
       }
     }
-    replica.demand().sent(recipients * write.bytes());
+    replica.demand().sent(bytes);
+  }
+
+  /** A recipient could not use the delta of a write. */
+  void sendWhole(FollowerProgress follower, long sequence) {
+    PendingWrite write = pending.find(sequence);
+    if (write != null && follower.takesWrites() && !write.isHeldBy(follower.slot())) {
+      if (follower.takesDeltas()) {
+        follower.lacksBaseUntil(previousSequence);
+      }
+      replica.demand().sent(write.bytes());
+      context.output().send(follower.node(), append(write));
+    }
   }
 
   /** Makes a write the predecessor of the next one, whether or not it had recipients. */

@@ -3,6 +3,7 @@ package io.starling.node.replication;
 import io.starling.node.keyspace.Change;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
@@ -42,6 +43,7 @@ final class WriteGroup {
   private long evictedBytes;
   private int expiredKeys;
   private int evictedKeys;
+  private boolean mayEdit;
   private int lingered;
   private int writersAtLastLinger;
 
@@ -96,6 +98,7 @@ final class WriteGroup {
   void add(ChangeSet more, long replaced, Writer writer) {
     int before = changes.size();
     changes.putAll(more);
+    mayEdit = true;
     added(before, replaced, writer);
   }
 
@@ -142,8 +145,13 @@ final class WriteGroup {
     return growing && lingered++ < LINGERS_MAX;
   }
 
-  Write toWrite(Version version) {
-    return changes.toWrite(version);
+  /** False if all its changes come from shortcuts, which replace values, or are evictions. */
+  boolean mayEdit() {
+    return mayEdit;
+  }
+
+  Write toWrite(Version version, Compression compression) {
+    return changes.compressed(compression).toWrite(version);
   }
 
   List<Writer> writers() {

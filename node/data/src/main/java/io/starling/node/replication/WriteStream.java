@@ -1,8 +1,10 @@
 package io.starling.node.replication;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.Census;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.antientropy.delta.DeltaEncoder;
 import io.starling.node.cleanup.RemovalWriter;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -14,10 +16,12 @@ import io.starling.node.quota.Shortage;
 import io.starling.node.replication.WriteGroup.Writer;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.record.EncodedEntries;
@@ -49,6 +53,7 @@ final class WriteStream implements RemovalWriter {
   private final ReplicaState replica;
   private final ReplicaContext context;
   private final long epoch;
+  private final Compression compression;
   private final ProgressTracker followers;
   private final PendingWrites pending;
   private final SegmentLocks locks;
@@ -73,6 +78,10 @@ final class WriteStream implements RemovalWriter {
     this.replica = replica;
     this.context = context;
     this.epoch = replica.configuration().epoch();
+    this.compression =
+        replica.configuration().featureLevel() >= FeatureLevel.RESTORABLE
+            ? context.output().commandServices().compression()
+            : Compression.NO;
     this.followers = followers;
     this.pending = pending;
     this.queue = pending.queue();
@@ -139,7 +148,7 @@ final class WriteStream implements RemovalWriter {
   private Write toWrite(CommandView view) {
     return isNextPassing()
         ? view.changes().toWrite(nextVersion(), EntryHeader.PASSING)
-        : view.toWrite(nextVersion());
+        : view.changes().compressed(compression).toWrite(nextVersion());
   }
 
   private boolean mustQueue() {
@@ -206,7 +215,7 @@ final class WriteStream implements RemovalWriter {
         long _ = apply(write);
         delivery.reached(write.version());
       } else {
-        sent = send(write, 1, view.changedBytes());
+        sent = send(write, 1, view.changedBytes(), /* mayEdit= */ true);
       }
       noteLastKey(view.changes());
       context.keyspace().countRemovals(view.expiredKeys(), 0);
@@ -245,7 +254,7 @@ final class WriteStream implements RemovalWriter {
   @Nullable Reply commit(ShortcutKey key) {
     Version version = nextVersion();
     try {
-      long _ = apply(key.toWrite(version));
+      long _ = apply(key.toWrite(version, compression));
       delivery.reached(version);
       return null;
     } catch (StoreFullException | OutcomeUnknownException full) {
@@ -311,7 +320,7 @@ final class WriteStream implements RemovalWriter {
 
   private boolean sendMaintenance(Write write) {
     try {
-      countOwnCopy(send(write, 1, 0));
+      countOwnCopy(send(write, 1, 0, /* mayEdit= */ false));
       return true;
     } catch (StoreFullException | OutcomeUnknownException full) {
       return false;
@@ -359,7 +368,12 @@ final class WriteStream implements RemovalWriter {
     }
     PendingWrite sent;
     try {
-      sent = send(group.toWrite(nextVersion()), group.size(), group.bytes());
+      sent =
+          send(
+              group.toWrite(nextVersion(), compression),
+              group.size(),
+              group.bytes(),
+              group.mayEdit());
     } catch (RuntimeException error) {
       failQueue(group, error);
       return;
@@ -420,13 +434,18 @@ final class WriteStream implements RemovalWriter {
     return position;
   }
 
-  private PendingWrite send(Write write, int commands, long bytes) {
+  /**
+   * @param mayEdit whether its values may be derived from those that they replace
+   */
+  private PendingWrite send(Write write, int commands, long bytes, boolean mayEdit) {
+    ByteString delta =
+        mayEdit && bytes >= DeltaEncoder.VALUE_BYTES_MIN ? delivery.deltaOf(write) : null;
     PendingWrite sent = new PendingWrite(write, commands, bytes, apply(write), context.nanos());
     if (write instanceof Write.Put put) {
       passingBatch = isNextPassing() && put.entries().size() > 1 ? sent : null;
     }
     pending.add(sent);
-    delivery.send(sent);
+    delivery.send(sent, delta);
     return sent;
   }
 

@@ -9,6 +9,7 @@ import io.starling.node.command.Words;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.TransactionGroup;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.segment.HeapSegmentStore;
 import java.io.IOException;
@@ -58,6 +59,7 @@ class KeyspaceAgainstRedisTest {
     StoredSegment segment = new StoredSegment(new HeapSegmentStore());
     try (Differential reference = new Differential(seed)) {
       for (int step = 0; step < 2_000; step++) {
+        segment.compression = step < 1_000 ? Compression.NO : Compression.ALWAYS;
         List<List<byte[]>> commands =
             Stream.generate(() -> next(templates, random)).limit(random.nextInt(1, 5)).toList();
         Iterator<Reply> replies = segment.evaluate(commands).iterator();

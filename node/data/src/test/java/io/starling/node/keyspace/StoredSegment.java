@@ -21,6 +21,7 @@ import io.starling.node.command.table.NestedCommands;
 import io.starling.node.replication.MemoryLog;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.resp.RespVersion;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.FeatureLevel;
@@ -46,6 +47,7 @@ public final class StoredSegment implements CommandServices {
   long nowMillis = 1_000_000;
   int level = FeatureLevel.LATEST;
   int pageBytes = 64;
+  Compression compression = Compression.NO;
   int segments = 1;
   int number;
   boolean late;
@@ -64,6 +66,11 @@ public final class StoredSegment implements CommandServices {
   @Override
   public int pageBytes() {
     return pageBytes;
+  }
+
+  @Override
+  public Compression compression() {
+    return compression;
   }
 
   @Override
@@ -133,7 +140,7 @@ public final class StoredSegment implements CommandServices {
   }
 
   void applyFirst() {
-    copy.apply(queue.removeFirst().toWrite(new Version(1, ++sequence)));
+    copy.apply(queue.removeFirst().compressed(compression).toWrite(new Version(1, ++sequence)));
   }
 
   void applyAll() {

@@ -5,6 +5,7 @@ import io.starling.node.command.engine.Programs;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
@@ -57,6 +58,11 @@ public interface CommandServices {
 
   default LargeLimits limits() {
     return LargeLimits.DEFAULT;
+  }
+
+  /** What a primary does with the strings that are set. */
+  default Compression compression() {
+    return Compression.NO;
   }
 
   /** See {@link Pages#pageBytes}. */

@@ -47,6 +47,16 @@ public interface SegmentView {
   /** Like {@link #get}, without reading the value. */
   @Nullable EntryHeader header(Key key);
 
+  /** The length of a value whose {@link #header} this is. That has the stored length. */
+  default int valueLength(Key key, EntryHeader header) {
+    return header.valueLength();
+  }
+
+  /** Like {@link #set}, for a string that will probably be edited again, and is not compressed. */
+  default void setEdited(Key key, byte[] value, long expireAtMillis) {
+    set(key, value, expireAtMillis);
+  }
+
   /**
    * The bytes from {@code from} to before {@code to} of an entry whose {@link #header} shows them.
    */

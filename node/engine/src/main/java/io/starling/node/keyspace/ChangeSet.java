@@ -3,6 +3,7 @@ package io.starling.node.keyspace;
 import io.starling.antientropy.copy.Census;
 import io.starling.antientropy.copy.KeyTally;
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
@@ -13,6 +14,7 @@ import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.record.EntryRecord;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,6 +37,13 @@ public final class ChangeSet {
   private boolean mayHavePagedValues;
   private boolean hasSlices;
   private @Nullable DatabaseMap databases;
+
+  /** The strings whose stored form is settled. Null if there are none. */
+  private @Nullable Map<Key, StoredForm> storedForms;
+
+  /** It holds while a key's change has that very string. Both are one array unless compressed. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record StoredForm(byte[] string, byte[] stored) {}
 
   /** Computed on demand. It stays right while earlier sets move from the queue into the copy. */
   private @Nullable Map<Long, KeyTally> talliesBySpace;
@@ -81,6 +90,49 @@ public final class ChangeSet {
     for (int i = 0; i < later.size(); i++) {
       put(later.keyAt(i), later.changeAt(i));
     }
+    if (later.storedForms != null) {
+      later.storedForms.forEach((key, form) -> storeAs(key, form.string(), form.stored()));
+    }
+  }
+
+  /** Settles how a key is stored if it is set to this array: as that, or compressed. */
+  void storeAs(Key key, byte[] string, byte[] stored) {
+    if (storedForms == null) {
+      storedForms = new LinkedHashMap<>();
+    }
+    storedForms.put(key, new StoredForm(string, stored));
+  }
+
+  /** The same changes with their strings as they are to be stored, only for {@link #toWrite}. */
+  public ChangeSet compressed(Compression compression) {
+    if (bytes < compression.bytesMin()) {
+      return this;
+    }
+    ChangeSet result = null;
+    for (int i = 0; i < size; i++) {
+      Change change = changeAt(i);
+      byte[] value = compress(keyAt(i), change, compression);
+      if (value != null) {
+        if (result == null) {
+          result = new ChangeSet();
+          forEach(result::put);
+        }
+        result.put(keyAt(i), new Change(value, change.expireAtMillis(), EntryHeader.COMPRESSED));
+      }
+    }
+    return result == null ? this : result;
+  }
+
+  private byte @Nullable [] compress(Key key, Change change, Compression compression) {
+    byte[] array = change.array();
+    if (array == null || change.valueFlags() != ValueType.STRING.flags()) {
+      return null;
+    }
+    StoredForm form = storedForms == null ? null : storedForms.get(key);
+    if (form != null && form.string() == array) {
+      return form.stored() == array ? null : form.stored();
+    }
+    return compression.apply(array, change.offset(), change.valueLength());
   }
 
   void clear() {
@@ -89,6 +141,7 @@ public final class ChangeSet {
     floor = false;
     bytes = 0;
     databases = null;
+    storedForms = null;
     talliesBySpace = null;
   }
 

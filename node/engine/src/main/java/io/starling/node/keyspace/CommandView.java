@@ -13,6 +13,7 @@ import io.starling.node.command.SegmentView;
 import io.starling.node.command.SegmentView.ScanStep;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -128,6 +129,20 @@ public final class CommandView implements SegmentView {
   @Override
   public void set(Key key, byte[] value, long expireAtMillis) {
     heads.overwrite(accessed(key), new Change(value, expireAtMillis, 0));
+  }
+
+  @Override
+  public void setEdited(Key key, byte[] value, long expireAtMillis) {
+    set(key, value, expireAtMillis);
+    if (value.length >= Compression.YES.bytesMin()
+        && services().compression() != Compression.ALWAYS) {
+      changes().storeAs(accessed(key), value, value);
+    }
+  }
+
+  @Override
+  public int valueLength(Key key, EntryHeader header) {
+    return entries.valueLength(accessed(key), header);
   }
 
   @Override

@@ -2,9 +2,12 @@ package io.starling.node.keyspace;
 
 import io.starling.antientropy.copy.KeyTally;
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.storage.entry.CompressedString;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
@@ -18,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored entries as one request sees them: its own changes, over the queued ones, over the
- * copy. Knows nothing of expiry or client keys.
+ * copy. Values are expanded, but a header that is read alone is the stored one. Knows nothing of
+ * expiry or client keys.
  */
 final class Overlay {
   private final SegmentCopy copy;
@@ -28,6 +32,11 @@ final class Overlay {
   private List<Key> touched = List.of();
   private @Nullable Savepoints savepoints;
   private @Nullable DatabaseMap databasesBefore;
+
+  /** Written back, as by EXPIRE or RENAME, it keeps its stored form. */
+  private byte @Nullable [] lastString;
+
+  private byte @Nullable [] lastStringAsStored;
 
   Overlay(SegmentCopy copy, List<ChangeSet> queued, RequestBudget budget) {
     this.budget = budget;
@@ -90,9 +99,24 @@ final class Overlay {
   /** The entry of a key; null if it has none or a tombstone. */
   @Nullable Entry get(Key key) {
     Change change = find(key);
-    Entry entry = change == null ? copy.get(key) : change.preview();
+    Entry entry = change == null ? read(key) : change.preview();
     budget.chargeAccess((long) key.length() + (entry == null ? 0 : entry.value().length));
     return entry == null || entry.isTombstone() ? null : entry;
+  }
+
+  private @Nullable Entry read(Key key) {
+    Entry stored = copy.get(key);
+    if (stored == null) {
+      return null;
+    }
+    Entry entry = CompressedString.expand(stored);
+    if (stored.header().isCompressed()
+        || (stored.header().valueFlags() == ValueType.STRING.flags()
+            && stored.value().length >= Compression.YES.bytesMin())) {
+      lastString = entry.value();
+      lastStringAsStored = stored.value();
+    }
+    return entry;
   }
 
   /** The value of a page; null if it has none. See {@link SegmentCopy#hotPage}. */
@@ -120,8 +144,13 @@ final class Overlay {
     budget.chargeAccess((long) key.length() + to - from);
     Change change = find(key);
     return change == null
-        ? copy.range(key, from, to)
+        ? copy.expandedRange(key, from, to)
         : Arrays.copyOfRange(change.preview().value(), from, to);
+  }
+
+  /** The length of a value as clients see it. */
+  int valueLength(Key key, EntryHeader header) {
+    return copy.expandedLength(key, header);
   }
 
   /** Like {@link #header}, free of charge. */
@@ -133,6 +162,9 @@ final class Overlay {
   void put(Key key, Change change) {
     long bytesBefore = own.bytes();
     Change before = own.put(key, change);
+    if (lastString != null && lastStringAsStored != null && change.array() == lastString) {
+      own.storeAs(key, lastString, lastStringAsStored);
+    }
     if (savepoints != null) {
       savepoints.changed(key, before);
     }

@@ -33,6 +33,11 @@ public final class StoredEntries {
     return entries.header(stored);
   }
 
+  /** The length of a value as clients see it. */
+  public int valueLength(Key stored, EntryHeader header) {
+    return entries.valueLength(stored, header);
+  }
+
   /** A part of the value of an entry that exists. */
   public byte[] range(Key stored, int from, int to) {
     return entries.range(stored, from, to);

@@ -5,6 +5,7 @@ import io.starling.node.command.CommandServices;
 import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.LargeLimits;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.KnownLayout;
 import java.util.List;
@@ -27,6 +28,11 @@ abstract class NodeCommandServices implements CommandServices {
   @Override
   public final KnownLayout layouts() {
     return node.layouts();
+  }
+
+  @Override
+  public final Compression compression() {
+    return node.compression();
   }
 
   @Override

@@ -278,7 +278,9 @@ public final class NodeLoop {
   }
 
   void receive(NodeId from, ReplicaMessage message) {
-    if (message instanceof ReplicaMessage.Append || message instanceof ReplicaMessage.Appended) {
+    if (message instanceof ReplicaMessage.Append
+        || message instanceof ReplicaMessage.AppendDelta
+        || message instanceof ReplicaMessage.Appended) {
       receive(new PeerBatch(this, from).add(message));
     } else {
       Now now = nextInTurn();

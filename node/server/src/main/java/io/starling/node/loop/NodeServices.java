@@ -12,6 +12,7 @@ import io.starling.node.script.Scripting;
 import io.starling.node.snapshot.Snapshots;
 import io.starling.node.tracking.NoticeReceiver;
 import io.starling.node.transaction.RequestMemory;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.id.KnownLayout;
 import java.nio.file.Path;
 import java.util.Map;
@@ -42,4 +43,5 @@ public record NodeServices(
     Map<EncodingParameter, Long> encodings,
     Supplier<LargeLimits> limits,
     RequestMemory memory,
-    Path scratchDirectory) {}
+    Path scratchDirectory,
+    Compression compression) {}

@@ -4,6 +4,7 @@ import io.starling.node.forwarding.RunDispatcher;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Forward;
@@ -34,7 +35,7 @@ final class PeerBatch implements Inbox.Input {
     this.from = from;
   }
 
-  /** Takes an {@link Append} or its acknowledgement. */
+  /** Takes an {@link Append}, its delta or its acknowledgement. */
   PeerBatch add(ReplicaMessage message) {
     messages.add(message);
     steps++;
@@ -88,6 +89,8 @@ final class PeerBatch implements Inbox.Input {
       shard.receive(from, append, now);
     } else if (message instanceof Appended appended) {
       shard.receive(from, appended, now);
+    } else if (message instanceof AppendDelta delta) {
+      shard.receive(from, delta, now);
     } else if (message instanceof Forwards forwards) {
       runs.serveForwarded(from, forwards.forwarded, forwards.requests, now);
     } else if (message instanceof Forward forward) {

@@ -144,7 +144,8 @@ final class DataPlane {
         new ConcurrentHashMap<>(),
         largeLimits::get,
         memory,
-        settings.data().directory());
+        settings.data().directory(),
+        settings.data().compression());
   }
 
   private NodeLoops newLoops(

@@ -164,6 +164,7 @@ final class NodeParameters {
         fixed(Setting.CPU_REQUEST, settings.process().cpuRequestMillis() + "m"),
         fixed(Setting.METRICS_SEGMENTS, settings.process().metricsSegments()),
         fixed(Setting.IO_URING, written(settings.process().ioUring())),
+        fixed(Setting.COMPRESSION, settings.data().compression().name().toLowerCase(Locale.ROOT)),
         fixed(Setting.READ_LEASES, settings.readLeases() ? "yes" : "no"),
         fixed(Setting.KEEP_DRAIN, settings.process().keepsDrain() ? "yes" : "no"),
         fixed(Setting.STOP_TIMEOUT, millis(settings.process().stopTimeout())));

@@ -157,6 +157,11 @@ public enum Setting {
       "noeviction",
       "Eviction policy at maxmemory: noeviction, allkeys-lru, allkeys-lfu, allkeys-random,"
           + " volatile-lru, volatile-lfu, volatile-random or volatile-ttl."),
+  COMPRESSION(
+      Group.MEMORY,
+      "yes|no|always",
+      "yes",
+      "Store strings of 512 bytes or more with LZ4 if that saves a quarter. always is for tests."),
   RESERVE(
       Group.MEMORY,
       "BYTES",

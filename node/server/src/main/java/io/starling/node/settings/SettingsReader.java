@@ -14,6 +14,7 @@ import io.starling.node.routing.Ordering;
 import io.starling.node.settings.ClientMoveSettings.Notifies;
 import io.starling.node.settings.DurabilitySettings.Durability;
 import io.starling.node.settings.ProcessSettings.IoUringUse;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.eviction.EvictionPolicy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -83,7 +84,9 @@ final class SettingsReader {
       throw new InvalidSettingException(
           Setting.DATA, "a node needs a directory for its data: give --data DIR");
     }
-    return new DataSettings(parsed(Setting.DATA, Path::of));
+    return new DataSettings(
+        parsed(Setting.DATA, Path::of),
+        parsed(Setting.COMPRESSION, text -> SettingText.choice(text, Compression.class)));
   }
 
   private NetworkSettings network() {

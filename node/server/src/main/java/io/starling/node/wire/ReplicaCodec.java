@@ -1,5 +1,6 @@
 package io.starling.node.wire;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.starling.antientropy.sync.MalformedSyncMessageException;
 import io.starling.antientropy.sync.SyncCodec;
@@ -10,7 +11,9 @@ import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.CopyMarks.Staged;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
 import io.starling.node.replication.protocol.ReplicaMessage.BarrierReached;
@@ -50,6 +53,10 @@ public final class ReplicaCodec {
           proto.setAppendAfter(WriteCodec.toProto(m.predecessor()));
         }
       }
+      case AppendDelta m ->
+          proto.setAppendDelta(
+              AppendDeltaProto.newBuilder().setSequence(m.sequence()).setDelta(m.delta()));
+      case AppendWanted m -> proto.setAppendWanted(m.sequence());
       case Appended m ->
           proto.setAppended(
               AppendedProto.newBuilder().setSequence(m.sequence()).setCounts(m.counts()));
@@ -182,6 +189,12 @@ public final class ReplicaCodec {
               epoch,
               WriteCodec.fromProto(proto.getAppend()),
               proto.hasAppendAfter() ? WriteCodec.fromProto(proto.getAppendAfter()) : null);
+      case APPEND_DELTA -> {
+        AppendDeltaProto m = proto.getAppendDelta();
+        ByteString delta = ByteString.copyFrom(m.getDelta().asReadOnlyByteBuffer());
+        yield WriteCodec.delta(segment, epoch, m.getSequence(), delta);
+      }
+      case APPEND_WANTED -> new AppendWanted(segment, epoch, proto.getAppendWanted());
       case APPENDED -> {
         AppendedProto m = proto.getAppended();
         yield new Appended(segment, epoch, m.getSequence(), m.getCounts());

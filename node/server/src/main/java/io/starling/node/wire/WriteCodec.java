@@ -2,6 +2,7 @@ package io.starling.node.wire;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -52,6 +53,12 @@ public final class WriteCodec {
       throw new IllegalArgumentException("invalid version " + epoch + '.' + sequence);
     }
     return new Version(epoch, sequence);
+  }
+
+  /** The message that these fields make. */
+  public static AppendDelta delta(int segment, long epoch, long sequence, ByteString delta) {
+    Version version = version(epoch, sequence);
+    return new AppendDelta(segment, version.epoch(), version.sequence(), delta);
   }
 
   static WriteProto toProto(Write write) {

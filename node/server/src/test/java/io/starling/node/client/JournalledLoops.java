@@ -40,6 +40,7 @@ import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.buffer.WriteBehind;
+import io.starling.storage.entry.Compression;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
@@ -140,7 +141,8 @@ final class JournalledLoops implements AutoCloseable {
             Map.of(),
             () -> LargeLimits.DEFAULT,
             new RequestMemory(64 << 20),
-            Path.of(System.getProperty("java.io.tmpdir")));
+            Path.of(System.getProperty("java.io.tmpdir")),
+            Compression.YES);
     return new LoopContext(
         NodeClock.system(),
         links,

@@ -1,5 +1,6 @@
 package io.starling.node.wire;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.antientropy.sync.SyncFailure;
 import io.starling.antientropy.sync.SyncMessage;
@@ -83,7 +84,13 @@ final class WireSamples {
         Combinators.combine(segments(), epochs(), writes(), versions().injectNull(0.8))
             .as(Append::new),
         Combinators.combine(segments(), epochs(), epochs(), Arbitraries.of(true, false))
-            .as(Appended::new));
+            .as(Appended::new),
+        Combinators.combine(
+                segments(),
+                epochs(),
+                epochs(),
+                Arbitraries.bytes().array(byte[].class).ofMaxSize(300).map(ByteString::copyFrom))
+            .as(ReplicaMessage.AppendDelta::new));
   }
 
   static Arbitrary<ReplicaMessage> replicaMessages() {
@@ -92,6 +99,7 @@ final class WireSamples {
         Combinators.combine(segments(), epochs(), epochs(), Arbitraries.of(Shortage.values()))
             .as(AppendRefused::new),
         Combinators.combine(segments(), epochs()).as(ReplicaMessage.MemoryFull::new),
+        Combinators.combine(segments(), epochs(), epochs()).as(ReplicaMessage.AppendWanted::new),
         configurations().map(Gather::new),
         configurations().map(Departing::new),
         Combinators.combine(segments(), epochs()).as(DepartureNoted::new),

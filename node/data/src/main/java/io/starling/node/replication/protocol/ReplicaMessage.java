@@ -1,5 +1,6 @@
 package io.starling.node.replication.protocol;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.sync.SyncMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.quota.Shortage;
@@ -39,6 +40,17 @@ public sealed interface ReplicaMessage {
       return after != null ? after : new Version(epoch, write.version().sequence() - 1);
     }
   }
+
+  /**
+   * An {@link Append} that follows the preceding sequence, as a delta. From feature level 5.
+   *
+   * @param delta see {@link io.starling.antientropy.delta.DeltaEncoder}
+   */
+  record AppendDelta(int segment, long epoch, long sequence, ByteString delta)
+      implements ReplicaMessage {}
+
+  /** Answer to an {@link AppendDelta} whose bases the copy lacks: send the write whole. */
+  record AppendWanted(int segment, long epoch, long sequence) implements ReplicaMessage {}
 
   /**
    * The write of this sequence, or something newer for each of its keys, is held.

@@ -73,12 +73,9 @@ final class LockedReads {
     EntryHeader header = view.storedEntries().header(stored);
     Locked.Lookup.Builder lookup = Locked.Lookup.newBuilder();
     if (header != null && grant.expiry().exists(view, stored, header)) {
-      if (valueBytesMax > 0
-          && header.valueLength() > valueBytesMax
-          && !header.isPaged()
-          && !header.hasExpiringFields()) {
-        lookup.setHead(
-            Steps.head(header, new byte[0]).toBuilder().setOmittedLength(header.valueLength()));
+      int length = valueBytesMax > 0 ? view.storedEntries().valueLength(stored, header) : 0;
+      if (length > valueBytesMax && !header.isPaged() && !header.hasExpiringFields()) {
+        lookup.setHead(Steps.head(header, new byte[0]).toBuilder().setOmittedLength(length));
       } else {
         byte[] value = Objects.requireNonNull(view.storedEntries().get(stored)).value();
         lookup.setHead(Steps.head(header, value));

@@ -7,6 +7,8 @@ import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.node.command.paged.PageExtent;
 import io.starling.node.transaction.proto.TransactionProto.FindKeys;
 import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
+import io.starling.storage.entry.CompressedString;
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.SegmentLayout;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -128,15 +131,19 @@ final class MovingKeys implements Census.HeadListener {
             visited[0]++;
             Slot slot = header.isHead() ? note(key, /* present= */ true) : null;
             if (slot != null) {
-              slot.valueBytes +=
-                  key.length()
-                      + (header.isPaged()
-                          ? PageExtent.ofHead(value.get()).memoryBytes()
-                          : header.valueLength());
+              slot.valueBytes += key.length() + travellingBytes(header, value);
             }
           });
     }
     return visited[0];
+  }
+
+  /** A string travels expanded. */
+  private static long travellingBytes(EntryHeader header, Supplier<byte[]> value) {
+    if (header.isPaged()) {
+      return PageExtent.ofHead(value.get()).memoryBytes();
+    }
+    return header.isCompressed() ? CompressedString.length(value.get()) : header.valueLength();
   }
 
   boolean isImmovable() {

@@ -16,6 +16,7 @@ import io.starling.node.rdb.ValuePart.Element;
 import io.starling.node.rdb.ValuePart.Scored;
 import io.starling.node.rdb.ValuePart.Start;
 import io.starling.node.rdb.ValuePart.StringRange;
+import io.starling.storage.entry.CompressedString;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
@@ -41,7 +42,8 @@ public final class StoredValues {
    */
   public static void visit(
       Entry head, Pages pages, LongConsumer holds, Consumer<ValuePart> visitor) {
-    visit(new DetachedView(head, pages, holds), Key.of(Tree.EMPTY), head, visitor);
+    Entry expanded = CompressedString.expand(head);
+    visit(new DetachedView(expanded, pages, holds), Key.of(Tree.EMPTY), expanded, visitor);
   }
 
   /** Visits a head that the view has returned for this key, within the limits of the request. */

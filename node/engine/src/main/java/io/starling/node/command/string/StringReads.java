@@ -41,7 +41,7 @@ final class StringReads {
     if (header != null && header.valueFlags() != ValueType.STRING.flags()) {
       return Reply.number(StringValue.open(view, key).length());
     }
-    return Reply.number(header == null ? 0 : header.valueLength());
+    return Reply.number(header == null ? 0 : view.valueLength(key, header));
   }
 
   /** How a value, or that there is none, is replied. */

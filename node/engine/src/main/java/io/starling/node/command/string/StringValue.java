@@ -87,7 +87,7 @@ public final class StringValue {
       return new StringValue(view, key, null);
     }
     return header.type() == ValueType.STRING && !header.isPaged()
-        ? new StringValue(view, key, header.expireAtMillis(), header.valueLength())
+        ? new StringValue(view, key, header.expireAtMillis(), view.valueLength(key, header))
         : open(view, key);
   }
 
@@ -227,7 +227,11 @@ public final class StringValue {
     load();
     if (chunks == null) {
       Limits.check(key, flat.length);
-      view.set(key, flat, expireAtMillis);
+      if (exists) {
+        view.setEdited(key, flat, expireAtMillis);
+      } else {
+        view.set(key, flat, expireAtMillis);
+      }
     } else {
       chunks.save(expireAtMillis);
     }

@@ -91,6 +91,10 @@ public final class BundleReader {
           type == BundleFormat.APPENDED
               ? new Appended(segment, epoch, sequence, in.readBool())
               : new Append(segment, epoch, put(type, WriteCodec.version(epoch, sequence))));
+    } else if (type == BundleFormat.APPEND_DELTA) {
+      int segment = WriteCodec.segment(in.readUInt32());
+      receiver.receive(
+          WriteCodec.delta(segment, in.readUInt64(), in.readFixed64(), in.readBytes()));
     } else {
       long id = in.readFixed64();
       receiver.receive(new Answer(id, BundledReplies.read(type, in, length)));

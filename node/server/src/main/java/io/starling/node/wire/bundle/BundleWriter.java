@@ -6,6 +6,7 @@ import io.starling.node.command.PackedArguments;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
@@ -77,7 +78,9 @@ public final class BundleWriter {
         out.writeBoolNoTag(appended.counts());
         return true;
       }
-      return message instanceof Append append && addAppend(append);
+      return message instanceof Append append
+          ? addAppend(append)
+          : message instanceof AppendDelta delta && addDelta(delta);
     } catch (IOException full) {
       throw new IllegalStateException("the bundle is full", full);
     }
@@ -185,6 +188,15 @@ public final class BundleWriter {
       out.writeSInt64NoTag(header.expireAtMillis());
       out.writeUInt32NoTag(header.flags());
     }
+    return true;
+  }
+
+  private boolean addDelta(AppendDelta message) throws IOException {
+    if (message.delta().size() > CONTENT_BYTES_MAX) {
+      return false;
+    }
+    begin(BundleFormat.APPEND_DELTA, message.segment(), message.epoch(), message.sequence());
+    out.writeBytesNoTag(message.delta());
     return true;
   }
 
