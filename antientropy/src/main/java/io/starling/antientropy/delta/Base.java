@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Base(Version version, byte[] value, int prefix, int suffix, boolean searched) {
-  /** An edit turns a longer string into pages, so a longer one is being replaced. */
+  /** An edit turns a longer string into pages, so a longer one is replaced or unchanged. */
   private static final int STRING_BYTES_MAX = 4 << 10;
 
   /** Null if the entry is too short to gain, or replaces nothing that is worth reading. */
@@ -31,20 +31,18 @@ record Base(Version version, byte[] value, int prefix, int suffix, boolean searc
     if (old == null || old.isTombstone()) {
       return null;
     }
-    if (old.valueHash() == header.valueHash() && old.valueLength() == value.length) {
-      return new Base(old.version(), value, value.length, 0, /* searched= */ false);
-    }
     boolean searched = header.type() != ValueType.STRING || header.isPaged();
-    Entry entry =
-        old.valueLength() > (searched ? BlockIndex.VALUE_BYTES_MAX : STRING_BYTES_MAX)
-            ? null
-            : copy.get(next.key());
+    boolean worthReading =
+        old.valueHash() == header.valueHash()
+            || old.valueLength() <= (searched ? BlockIndex.VALUE_BYTES_MAX : STRING_BYTES_MAX);
+    Entry entry = worthReading ? copy.get(next.key()) : null;
     if (entry == null) {
       return null;
     }
     int prefix = commonLength(entry.value(), 0, value, 0, value.length);
-    return new Base(
-        old.version(), entry.value(), prefix, commonSuffix(entry.value(), value, prefix), searched);
+    int suffix = commonSuffix(entry.value(), value, prefix);
+    boolean indexed = searched && old.valueLength() <= BlockIndex.VALUE_BYTES_MAX;
+    return new Base(old.version(), entry.value(), prefix, suffix, indexed);
   }
 
   /** The most bytes that a delta can take from it. */

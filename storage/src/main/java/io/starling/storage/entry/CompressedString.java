@@ -25,6 +25,8 @@ public final class CompressedString {
   public static final int STORED_BYTES_MIN = 1 + 2 * Integer.BYTES;
 
   private static final int BLOCK_BYTES = 32 << 10;
+  private static final int TRAILER_BYTES_MAX =
+      (Entry.VALUE_LENGTH_MAX / BLOCK_BYTES + 1) * Integer.BYTES;
   private static final LZ4Compressor COMPRESSOR = LZ4Factory.fastestInstance().fastCompressor();
   private static final LZ4SafeDecompressor DECOMPRESSOR =
       LZ4Factory.fastestInstance().safeDecompressor();
@@ -113,20 +115,21 @@ public final class CompressedString {
     if (from == to) {
       return new byte[0];
     }
-    int length = length(stored, storedLength);
-    int tableEnd = storedLength - Integer.BYTES;
-    byte[] ends =
-        stored.read(tableEnd - Math.ceilDiv(length, BLOCK_BYTES) * Integer.BYTES, tableEnd);
+    int tailStart = storedLength <= BLOCK_BYTES ? 0 : storedLength - TRAILER_BYTES_MAX;
+    byte[] tail = stored.read(tailStart, storedLength);
+    int length = length(tail);
+    int table = tail.length - (Math.ceilDiv(length, BLOCK_BYTES) + 1) * Integer.BYTES;
     int first = from / BLOCK_BYTES;
     int last = (to - 1) / BLOCK_BYTES;
-    int base = first == 0 ? 0 : intAt(ends, (first - 1) * Integer.BYTES);
-    byte[] blocks = stored.read(base, intAt(ends, last * Integer.BYTES));
+    int start = first == 0 ? 0 : intAt(tail, table + (first - 1) * Integer.BYTES);
+    int base = tailStart == 0 ? 0 : start;
+    byte[] blocks =
+        tailStart == 0 ? tail : stored.read(start, intAt(tail, table + last * Integer.BYTES));
     int skipped = first * BLOCK_BYTES;
     byte[] part = new byte[Math.min(length, (last + 1) * BLOCK_BYTES) - skipped];
-    int start = 0;
     for (int block = first; block <= last; block++) {
-      int end = intAt(ends, block * Integer.BYTES) - base;
-      expandBlock(blocks, start, end, part, block * BLOCK_BYTES - skipped);
+      int end = intAt(tail, table + block * Integer.BYTES);
+      expandBlock(blocks, start - base, end - base, part, block * BLOCK_BYTES - skipped);
       start = end;
     }
     return Arrays.copyOfRange(part, from - skipped, to - skipped);

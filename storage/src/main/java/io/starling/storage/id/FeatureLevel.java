@@ -14,7 +14,10 @@ public final class FeatureLevel {
   /** Adds what release 9f3c1a22 would misread: SCAN cursors that plan a second pass. */
   public static final int RESILIENT = 4;
 
-  /** Adds what release 0.4.0 would refuse: epochs that skip numbers after a restart. */
+  /**
+   * Adds what release 0.4.0 would refuse: epochs that skip numbers after a restart, deltas, and
+   * compressed strings.
+   */
   public static final int RESTORABLE = 5;
 
   /** The highest level that this build supports, at which it founds clusters. */

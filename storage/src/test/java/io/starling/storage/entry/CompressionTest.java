@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.storage.record.EntryRecord;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -94,6 +95,26 @@ class CompressionTest {
     assertNull(stored(Compression.YES, text));
     Arrays.fill(text, 0, 1_200, (byte) 'A');
     assertNotNull(stored(Compression.YES, text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {512, 1_000, 4_096, 100_000})
+  void samplesTellRandomDataFromRepeatedData(int length) {
+    int recognised = 0;
+    for (int period = 40; period < 240; period++) {
+      byte[] noise = noise(length + period);
+      byte[] token = Base64.getEncoder().encode(noise);
+      for (byte[] data : List.of(noise, token)) {
+        recognised += RandomData.isLikely(data, period, length) ? 1 : 0;
+        byte[] repeated = new byte[length];
+        for (int at = 0; at < length; at++) {
+          repeated[at] = data[at % period];
+        }
+        assertNotNull(stored(Compression.YES, repeated), "period " + period);
+      }
+      assertFalse(RandomData.isLikely(json(length + period), period, length));
+    }
+    assertTrue(recognised >= 390, recognised + " of 400");
   }
 
   @Test

@@ -53,10 +53,7 @@ public final class ReplicaLoad {
       for (byte[] key : command.keys().keysOf(request.arguments())) {
         Key head = StoredKeys.head(space, Key.of(key));
         EntryHeader stored = copy.header(head);
-        if (stored != null) {
-          bytes +=
-              stored.hasLargeValue() ? copy.expandedLength(head, stored) : stored.valueLength();
-        }
+        bytes += stored == null ? 0 : copy.expandedLength(head, stored);
       }
     } catch (DamagedEntryException | StoreFailedException damaged) {
       // Evaluating the request reports the damage and starts the repair.

@@ -8,7 +8,6 @@ import io.starling.node.command.paged.PageExtent;
 import io.starling.node.transaction.proto.TransactionProto.FindKeys;
 import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
 import io.starling.storage.entry.CompressedString;
-import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.SegmentLayout;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +48,9 @@ final class MovingKeys implements Census.HeadListener {
 
     /** As scanned; later changes of the values are not followed. */
     private long valueBytes;
+
+    /** What compression saves of them. Strings travel expanded. */
+    private long savedBytes;
 
     long bytes() {
       return valueBytes + (long) ENTRY_BYTES * heads.size();
@@ -131,19 +132,18 @@ final class MovingKeys implements Census.HeadListener {
             visited[0]++;
             Slot slot = header.isHead() ? note(key, /* present= */ true) : null;
             if (slot != null) {
-              slot.valueBytes += key.length() + travellingBytes(header, value);
+              slot.valueBytes +=
+                  key.length()
+                      + (header.isPaged()
+                          ? PageExtent.ofHead(value.get()).memoryBytes()
+                          : header.valueLength());
+              if (header.isCompressed()) {
+                slot.savedBytes += CompressedString.length(value.get()) - header.valueLength();
+              }
             }
           });
     }
     return visited[0];
-  }
-
-  /** A string travels expanded. */
-  private static long travellingBytes(EntryHeader header, Supplier<byte[]> value) {
-    if (header.isPaged()) {
-      return PageExtent.ofHead(value.get()).memoryBytes();
-    }
-    return header.isCompressed() ? CompressedString.length(value.get()) : header.valueLength();
   }
 
   boolean isImmovable() {
@@ -199,24 +199,27 @@ final class MovingKeys implements Census.HeadListener {
     }
     int end = endSlot;
     long bytes = 0;
+    long usualBytes = 0;
     long oversizedBytes = 0;
     boolean oversized = false;
     for (Map.Entry<Integer, Slot> each : slots.entrySet()) {
-      long more = each.getValue().bytes();
+      long stored = each.getValue().bytes();
+      long more = stored + each.getValue().savedBytes;
       if (more > OVERSIZED_TRANSFERS * wanted.getBytesMax()) {
         oversized |= each.getKey() == firstSlot;
-        oversizedBytes += more;
+        oversizedBytes += stored;
         end = Math.min(end, Math.max(firstSlot + 1, each.getKey()));
       } else {
         if (bytes > 0 && bytes + more > wanted.getBytesMax()) {
           end = Math.min(end, each.getKey());
         }
         bytes += more;
+        usualBytes += stored;
       }
     }
     return FoundKeys.newBuilder()
         .setEndSlot(end)
-        .setUsualBytes(bytes * searchedSlots / (endSlot - firstSlot))
+        .setUsualBytes(usualBytes * searchedSlots / (endSlot - firstSlot))
         .setOversizedBytes(oversizedBytes)
         .setOversized(oversized)
         .build();

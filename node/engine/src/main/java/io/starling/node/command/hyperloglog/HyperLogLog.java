@@ -130,7 +130,7 @@ final class HyperLogLog {
     byte[] bytes = ByteBuffer.allocate(header.length + body.length).put(header).put(body).array();
     Limits.check(key, bytes.length);
     EntryHeader old = view.header(key);
-    view.set(key, bytes, old == null ? EntryHeader.NEVER : old.expireAtMillis());
+    view.setEdited(key, bytes, old == null ? EntryHeader.NEVER : old.expireAtMillis());
   }
 
   private boolean mayStaySparse(byte[] runs) {

@@ -164,7 +164,7 @@ final class KeysSearch {
     }
     SegmentRequest next = questionAt(at.after(page.nextPlace(), layout));
     if (next != null && page.isLast()) {
-      // Answers that came early are outside the share, so about as much as is free.
+      // Early answers are outside the share: as much as is free, if they are like those so far.
       long segmentBytes = bytes / segments.get(0, at.segment() + 1).cardinality();
       ahead.advance(
           IntStream.range(at.segment(), layout.segmentCount()).filter(segments::get),
@@ -215,6 +215,7 @@ final class KeysSearch {
     boolean expectsTransfers = distinct != null;
     found = new ReplyBuffer();
     distinct = null;
+    ahead = new ReadAhead(router, this::firstQuestion);
     // Segments hold about equally many keys.
     long expected =
         bytes / segments.get(0, at.segment() + 1).cardinality() * segments.cardinality();
