@@ -23,11 +23,11 @@ record Base(Version version, byte[] value, int prefix, int suffix, boolean searc
   /** An edit turns a longer string into pages, so a longer one is replaced or unchanged. */
   private static final int STRING_BYTES_MAX = 4 << 10;
 
-  /** Null if the entry is too short to gain, or replaces nothing that is worth reading. */
+  /** Null if the entry replaces nothing that is worth reading. */
   static @Nullable Base of(KeyedEntry next, SegmentCopy copy) {
     EntryHeader header = next.entry().header();
     byte[] value = next.entry().value();
-    EntryHeader old = value.length < DeltaEncoder.VALUE_BYTES_MIN ? null : copy.header(next.key());
+    EntryHeader old = copy.header(next.key());
     if (old == null || old.isTombstone()) {
       return null;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Encodes writes as deltas, in time linear in their size. It keeps its buffers between them. */
 public final class DeltaEncoder {
   /** A shorter value travels whole. */
-  public static final int VALUE_BYTES_MIN = 64;
+  private static final int VALUE_BYTES_MIN = 64;
 
   /** A delta must save the bytes of a write divided by this, since the backup has more to do. */
   private static final int SAVING_DIVISOR = 4;
@@ -26,7 +26,23 @@ public final class DeltaEncoder {
   private static final int ENTRY_OVERHEAD_BYTES = 64;
 
   private final BlockIndex index = new BlockIndex();
+  private final boolean forced;
+  private final int valueBytesMin;
   private byte[] buffer = {};
+
+  /**
+   * @param forced for tests with tiny values: each write that has a base becomes a delta, even if
+   *     that is longer
+   */
+  public DeltaEncoder(boolean forced) {
+    this.forced = forced;
+    this.valueBytesMin = forced ? 1 : VALUE_BYTES_MIN;
+  }
+
+  /** A write with fewer bytes has no delta. */
+  public int bytesMin() {
+    return valueBytesMin;
+  }
 
   /**
    * Call it before the entries are applied to the copy.
@@ -40,17 +56,19 @@ public final class DeltaEncoder {
     try {
       for (int i = 0; i < bases.length; i++) {
         KeyedEntry each = entries.get(i);
-        Base base = Base.of(each, copy);
+        Base base = each.entry().value().length < valueBytesMin ? null : Base.of(each, copy);
         bases[i] = base;
         wholeBytes += each.key().length() + each.entry().value().length;
         reusableBytes += base == null ? 0 : base.reusableBytes();
       }
-      long saving = Math.max(1, wholeBytes / SAVING_DIVISOR);
+      long saving = forced ? 1 : Math.max(1, wholeBytes / SAVING_DIVISOR);
       if (reusableBytes < saving) {
         return null;
       }
       int length = new Writing(bases, wholeBytes, reusableBytes).write(entries);
-      return length > wholeBytes - saving ? null : ByteString.copyFrom(buffer, 0, length);
+      return forced || length <= wholeBytes - saving
+          ? ByteString.copyFrom(buffer, 0, length)
+          : null;
     } catch (DamagedEntryException | IOException damagedOrTooLong) {
       return null;
     }
@@ -110,7 +128,7 @@ public final class DeltaEncoder {
       int suffix = base == null || base.suffix() < BlockIndex.BLOCK_BYTES ? 0 : base.suffix();
       int end = value.length - suffix;
       writeCopy(entry, 0, prefix);
-      boolean searches = base == null ? value.length >= VALUE_BYTES_MIN : base.searched();
+      boolean searches = base == null ? value.length >= valueBytesMin : base.searched();
       writeLiteral(value, searches ? writeMatches(entry, value, prefix, end) : prefix, end);
       if (base != null) {
         writeCopy(entry, base.value().length - suffix, suffix);

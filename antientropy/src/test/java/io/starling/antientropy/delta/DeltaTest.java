@@ -28,7 +28,7 @@ class DeltaTest {
   private static final Version NEW = new Version(2, 9);
 
   private final Random random = new Random(1);
-  private final DeltaEncoder encoder = new DeltaEncoder();
+  private final DeltaEncoder encoder = new DeltaEncoder(/* forced= */ false);
 
   private static ByteString noise(Random random, int length) {
     byte[] bytes = new byte[length];

@@ -297,7 +297,8 @@ public record RunCharacter(
         random.nextInt(3) == 0 ? random.nextInt(2, 20) : random.nextInt(20, 2000),
         64L << 20,
         random.nextInt(1, 5),
-        new LoadSettings(1, 0));
+        new LoadSettings(1, 0),
+        /* forcesDeltas= */ sync.frameBytes() % 5 < 3);
   }
 
   private static MigrationSettings migration(RandomGenerator random) {

@@ -1,9 +1,13 @@
 package io.starling.chaos.simulation.planted;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.entry.Entry;
@@ -83,9 +87,12 @@ final class BrokenCopies {
     }
   }
 
-  /** A backup that cannot rebuild a write acknowledges it, instead of asking for it. */
-  static final class SkipsDeltasWithoutBase extends ForwardingOutput {
-    SkipsDeltasWithoutBase(ShardOutput real) {
+  /**
+   * A backup that cannot rebuild a write acknowledges it, instead of asking for it. Only a lost
+   * write would cause that, so every second delta is made unusable.
+   */
+  static final class SkipsUnusableDeltas extends ForwardingOutput {
+    SkipsUnusableDeltas(ShardOutput real) {
       super(real);
     }
 
@@ -93,9 +100,13 @@ final class BrokenCopies {
     public void send(NodeId to, ReplicaMessage message) {
       super.send(
           to,
-          message instanceof ReplicaMessage.AppendWanted(int segment, long epoch, long sequence)
-              ? new ReplicaMessage.Appended(segment, epoch, sequence, /* counts= */ true)
-              : message);
+          switch (message) {
+            case AppendDelta it when it.sequence() % 2 == 0 ->
+                new AppendDelta(it.segment(), it.epoch(), it.sequence(), ByteString.EMPTY);
+            case AppendWanted it ->
+                new Appended(it.segment(), it.epoch(), it.sequence(), /* counts= */ true);
+            default -> message;
+          });
     }
   }
 

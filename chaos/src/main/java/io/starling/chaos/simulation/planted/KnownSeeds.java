@@ -33,6 +33,7 @@ public final class KnownSeeds {
           UNDISCARDED_SCRIPT,
           UNLOCKED_SNAPSHOT,
           OUTDATED_LOCK,
+          UNAPPLIED_DELTA,
           FALSE_FAILURE ->
           OptionalLong.of(5);
       case REORDERED_QUEUE, UNGROUPED_TAG, SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(6);

@@ -178,8 +178,8 @@ public enum PlantedBug {
       BrokenCopies.SendsPartOfAGroup::new),
   UNAPPLIED_DELTA(
       List.of(I3, I15),
-      "a backup that lacks the base of a delta acknowledges the write",
-      BrokenCopies.SkipsDeltasWithoutBase::new),
+      "a backup acknowledges a delta that it cannot rebuild",
+      BrokenCopies.SkipsUnusableDeltas::new),
   MERGE_BELIEVES_ALL(
       List.of(I11), "every replica claims to be up to date", BrokenCopies.ClaimsToBeUpToDate::new),
   UNFINISHED_AGREEMENT(

@@ -57,7 +57,7 @@ public final class ReplicaContext {
   private final HotKeys hotKeys = new HotKeys();
   private final KeyspaceCounters keyspace = new KeyspaceCounters();
   private final ReplicationBacklog backlog = new ReplicationBacklog();
-  private final DeltaEncoder deltas = new DeltaEncoder();
+  private final DeltaEncoder deltas;
   private final Eviction eviction;
   private final CleanupBudget cleanup = new CleanupBudget();
   private final TickSchedule schedule;
@@ -95,6 +95,7 @@ public final class ReplicaContext {
     this.self = self;
     this.settings = settings;
     this.output = output;
+    this.deltas = new DeltaEncoder(settings.forcesDeltas());
     this.random = random;
     this.quota = quota;
     this.eviction = new Eviction(self, quota, random);

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.Census;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.antientropy.delta.DeltaEncoder;
 import io.starling.node.cleanup.RemovalWriter;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -439,7 +438,7 @@ final class WriteStream implements RemovalWriter {
    */
   private PendingWrite send(Write write, int commands, long bytes, boolean mayEdit) {
     ByteString delta =
-        mayEdit && bytes >= DeltaEncoder.VALUE_BYTES_MIN ? delivery.deltaOf(write) : null;
+        mayEdit && bytes >= context.deltas().bytesMin() ? delivery.deltaOf(write) : null;
     PendingWrite sent = new PendingWrite(write, commands, bytes, apply(write), context.nanos());
     if (write instanceof Write.Put put) {
       passingBatch = isNextPassing() && put.entries().size() > 1 ? sent : null;

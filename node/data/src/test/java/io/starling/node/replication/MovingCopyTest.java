@@ -41,7 +41,8 @@ class MovingCopyTest {
         usual.pendingWritesMax(),
         usual.pendingBytesMax(),
         usual.syncsMax(),
-        LoadSettings.DEFAULT);
+        LoadSettings.DEFAULT,
+        /* forcesDeltas= */ false);
   }
 
   MovingCopyTest() {

@@ -82,7 +82,8 @@ final class TestGroup {
         pendingWritesMax,
         usual.pendingBytesMax(),
         syncsMax,
-        LoadSettings.DEFAULT);
+        LoadSettings.DEFAULT,
+        /* forcesDeltas= */ false);
   }
 
   Now now() {

@@ -28,6 +28,7 @@ import java.time.Duration;
  * @param syncsMax synchronisations that a loop drives with one peer at the same time; more wait,
  *     and of those that wait the hottest segments come first
  * @param loads copies with which a loop is filled at the same time
+ * @param forcesDeltas whether writes travel as deltas even if that saves nothing, for tests
  */
 public record ReplicaSettings(
     LeaseSettings lease,
@@ -46,7 +47,8 @@ public record ReplicaSettings(
     int pendingWritesMax,
     long pendingBytesMax,
     int syncsMax,
-    LoadSettings loads) {
+    LoadSettings loads,
+    boolean forcesDeltas) {
 
   /**
    * Small frames, a few on the way for each: many segments are synchronised at once, and a loop
@@ -92,7 +94,8 @@ public record ReplicaSettings(
         pendingWritesMax,
         pendingBytesMax,
         syncsMax,
-        loads);
+        loads,
+        forcesDeltas);
   }
 
   /** Waits that fit a lease. */
@@ -114,7 +117,8 @@ public record ReplicaSettings(
         16_384,
         64L << 20,
         32,
-        LoadSettings.DEFAULT);
+        LoadSettings.DEFAULT,
+        /* forcesDeltas= */ false);
   }
 
   /** The settings for expiry and tombstone purges. */
