@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -58,7 +60,10 @@ final class RestrictedPlatformTest {
       Socket client = clients.getFirst();
       await(() -> call(client, "EXISTS large").equals(":0"));
       String set = "*3\r\n$3\r\nSET\r\n$5\r\nlarge\r\n$8000001\r\n";
-      assertEquals("+OK", call(client, set + "x".repeat(8_000_001)));
+      byte[] incompressible = new byte[6_000_000];
+      new Random(1).nextBytes(incompressible);
+      assertEquals(
+          "+OK", call(client, set + Base64.getEncoder().encodeToString(incompressible) + "x"));
       await(() -> partsBytes() > 8_000_000);
       assertEquals(":1", call(client, "DEL large"));
       await(() -> partsBytes() < 200_000);

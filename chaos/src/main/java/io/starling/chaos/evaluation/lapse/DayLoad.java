@@ -5,6 +5,7 @@ import io.starling.chaos.harness.entries.SegmentKeys;
 import io.starling.chaos.harness.load.LatencyRecorder;
 import io.starling.chaos.harness.load.PacedLoad;
 import io.starling.chaos.harness.workload.Answer;
+import io.starling.chaos.harness.workload.Incompressible;
 import io.starling.chaos.harness.workload.StoreClient;
 import java.io.IOException;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.SplittableRandom;
 /** The requests of a replayed day, with Poisson arrivals. Failed requests are timed too. */
 final class DayLoad {
   private static final double READS = 0.95;
-  private static final String VALUE = "v".repeat(4_000);
+  private static final String VALUE = Incompressible.text(4_000, 1);
   private static final int KEYS_PER_SEGMENT = 30;
 
   /** Mean bytes sent to a client per request. */

@@ -4,6 +4,7 @@ import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.RedisProbe;
 import io.starling.chaos.harness.process.ServerProcess;
+import io.starling.chaos.harness.workload.Incompressible;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.IntConsumer;
@@ -23,7 +24,7 @@ record Feeling(String node, IntConsumer task, Duration timeout) {
   private static final long POLL_MILLIS = 100;
 
   /** Something to sync, and more than a slow line carries at once. */
-  private static final String VALUE = "felt".repeat(2_500);
+  private static final String VALUE = Incompressible.text(10_000, 1);
 
   /** That something happened. */
   @FunctionalInterface

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * servers begin one journal file after the other. What is lost at the end of a file is missed here,
  * for no later write hides it.
  *
- * <p>Histories have only what a value consists of, over and over. Safe for use by many threads.
+ * <p>Histories have only the key, from which a value is made. Safe for use by many threads.
  */
 final class Bulk {
   private static final int VALUE_BYTES = 1 << 16;
@@ -110,7 +110,7 @@ final class Bulk {
   }
 
   private static String whole(String key) {
-    return key.repeat(VALUE_BYTES / key.length());
+    return key + Incompressible.text(VALUE_BYTES - key.length(), key.hashCode());
   }
 
   private static Operation told(Operation operation, Call call, Outcome outcome) {

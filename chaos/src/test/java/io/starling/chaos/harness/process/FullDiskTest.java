@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.starling.chaos.harness.workload.Incompressible;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
@@ -28,7 +29,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 final class FullDiskTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int BLOCK = 1 << 16;
-  private static final String VALUE = "v".repeat(4_000);
+  private static final String VALUE = Incompressible.text(4_000, 1);
+  private static final String LARGE = Incompressible.text(400_000, 2);
   private static final String OK = "OK";
 
   @TempDir private Path directory;
@@ -80,7 +82,7 @@ final class FullDiskTest {
       try (Jedis client = client(servers.getFirst())) {
         awaitSet(client, OK::equals);
         for (int i = 0; i < 100; i++) {
-          assertEquals(OK, client.set("large " + i, VALUE.repeat(100)));
+          assertEquals(OK, client.set("large " + i, LARGE));
         }
       }
       cluster.processes().getFirst().kill();
@@ -88,7 +90,7 @@ final class FullDiskTest {
       cluster.processes().getFirst().start();
       cluster.awaitReady(TIMEOUT);
       try (Jedis client = client(servers.getFirst())) {
-        assertEquals(VALUE.repeat(100), client.get("large 7"));
+        assertEquals(LARGE, client.get("large 7"));
         awaitSet(client, refusal -> refusal.startsWith("DISKFULL"));
         assertEquals(OK, client.flushAll());
         awaitSet(client, OK::equals);

@@ -12,6 +12,7 @@ import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
+import io.starling.chaos.harness.workload.Incompressible;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class DiskIoBalanceIT {
   private static final int WINDOW_SECONDS = 15;
   private static final int WINDOWS_MAX = 16;
   private static final double EVEN = 0.7;
-  private static final String VALUE = "v".repeat(8000);
+  private static final String VALUE = Incompressible.text(8000, 1);
 
   @Test
   @Timeout(420)

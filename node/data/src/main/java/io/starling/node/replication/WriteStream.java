@@ -21,7 +21,6 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.FeatureLevel;
-import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.segment.DamagedEntryException;
@@ -46,9 +45,6 @@ final class WriteStream implements RemovalWriter {
   /** Expiry and eviction pause while this many groups are queued. */
   private static final int GROUPS_FOR_REMOVALS_MAX = 8;
 
-  /** A group with a large value may linger, which would only delay a sole member. */
-  private static final int HOT_BYTES_MAX = 8 << 10;
-
   private final ReplicaState replica;
   private final ReplicaContext context;
   private final long epoch;
@@ -58,13 +54,12 @@ final class WriteStream implements RemovalWriter {
   private final SegmentLocks locks;
   private final WriteQueue queue;
   private final WriteDelivery delivery;
+  private final GroupingRule grouping;
   private final Runnable sendNextGroup = this::sendNextGroup;
   private @Nullable KeyObservers observers;
   private long nextSequence = 1;
   private boolean sendScheduled;
   private boolean lingering;
-  private long lastKeyHash;
-  private long lastKeyAtNanos;
   private @Nullable PendingWrite passingBatch;
 
   WriteStream(
@@ -84,6 +79,7 @@ final class WriteStream implements RemovalWriter {
     this.followers = followers;
     this.pending = pending;
     this.queue = pending.queue();
+    this.grouping = new GroupingRule(followers.otherMembers().isEmpty());
     this.delivery = new WriteDelivery(replica, context, followers, pending);
   }
 
@@ -155,46 +151,13 @@ final class WriteStream implements RemovalWriter {
   }
 
   /**
-   * Whether to wait for the end of the turn although nothing is in flight. With recipients, the
-   * small writes of a turn then share one append and one round trip. On a sole member, commands on
-   * one paged value share their head and pages, and those on one hot key its journal record.
-   */
-  private boolean gainsFromGroup(CommandView view) {
-    ChangeSet changes = view.changes();
-    boolean gains =
-        followers.otherMembers().isEmpty()
-            ? changes.mayHavePagedValues() || rewritesLastKey(changes)
-            : isOneSmallValue(changes) && StoredKeys.isHead(changes.keyAt(0));
-    return gains && !isBlocked();
-  }
-
-  /** Requests that are taken together share one reading of the clock. */
-  private boolean rewritesLastKey(ChangeSet changes) {
-    return lastKeyAtNanos == context.nanos()
-        && isOneSmallValue(changes)
-        && changes.keyAt(0).placementHash() == lastKeyHash;
-  }
-
-  private static boolean isOneSmallValue(ChangeSet changes) {
-    return changes.size() == 1
-        && changes.bytes() <= HOT_BYTES_MAX
-        && !changes.changeAt(0).isRemoval();
-  }
-
-  private void noteLastKey(ChangeSet written) {
-    if (isOneSmallValue(written)) {
-      lastKeyHash = written.keyAt(0).placementHash();
-      lastKeyAtNanos = context.nanos();
-    }
-  }
-
-  /**
    * Writes the changes of a command, and holds its reply back until the level is met.
    *
    * @return false if an entry that it replaces is damaged; nothing has happened then
    */
   boolean write(CommandView view, WriteLevel level, Waiter waiter) {
-    boolean startsGroup = !mustQueue() && gainsFromGroup(view);
+    boolean startsGroup =
+        !mustQueue() && grouping.gains(view.changes(), context.nanos()) && !isBlocked();
     if (startsGroup || mustQueue()) {
       Long replaced =
           replica.damage().tryRead(ChangeSet::replacedBytes, view.changes(), replica.ownCopy());
@@ -216,7 +179,7 @@ final class WriteStream implements RemovalWriter {
       } else {
         sent = send(write, 1, view.changedBytes(), /* mayEdit= */ true);
       }
-      noteLastKey(view.changes());
+      grouping.written(view.changes(), context.nanos());
       context.keyspace().countRemovals(view.expiredKeys(), 0);
       Announcements.afterCommit(view, pending, waiter);
       if (sent != null) {

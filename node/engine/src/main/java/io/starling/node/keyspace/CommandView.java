@@ -21,7 +21,6 @@ import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.SegmentLayout;
-import io.starling.storage.keyspace.DatabaseMap;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -35,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * keys, and notes the entries that it read, for the reply must wait until those are committed.
  */
 public final class CommandView implements SegmentView {
-  private static final int ALL_DATABASES = (1 << DatabaseMap.DATABASES) - 1;
-
   private final ViewSource source;
   private final Overlay entries;
   private final Heads heads;
@@ -48,7 +45,6 @@ public final class CommandView implements SegmentView {
 
   private @Nullable MissEvents missEvents;
   private @Nullable Key inspected;
-  private int replacedDatabases;
   private boolean sawWhole;
   private boolean sawTime;
   private boolean staging;
@@ -168,7 +164,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public void flushAll() {
-    flush(heads.hasSpaces() ? ALL_DATABASES : 1);
+    flush(heads.hasSpaces() ? Heads.ALL_DATABASES : 1);
   }
 
   @Override
@@ -180,7 +176,6 @@ public final class CommandView implements SegmentView {
     guard.checkAllKeys();
     dependOnAllWrites();
     heads.flush(databases);
-    replacedDatabases |= databases;
   }
 
   @Override
@@ -188,9 +183,7 @@ public final class CommandView implements SegmentView {
     heads.requireSpaces();
     guard.checkAllKeys();
     dependOnAllWrites();
-    if (heads.swap(first, second)) {
-      replacedDatabases |= (1 << first) | (1 << second);
-    }
+    heads.swap(first, second);
   }
 
   @Override
@@ -303,12 +296,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public int savepoint() {
-    if (!hasChanges() && effects().isEmpty() && replacedDatabases == 0) {
-      return 0;
-    }
-    return entries
-        .savepoints()
-        .open(new Savepoints.Mark(effects().size(), expiredKeys(), replacedDatabases));
+    return heads.savepoint();
   }
 
   @Override
@@ -320,9 +308,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public void rollBackTo(int savepoint) {
-    Savepoints.Mark mark = entries.savepoints().rollBackTo(savepoint);
-    replacedDatabases = mark.replacedDatabases();
-    heads.rollBackTo(mark);
+    heads.rollBackTo(savepoint);
   }
 
   @Override
@@ -337,15 +323,9 @@ public final class CommandView implements SegmentView {
     }
   }
 
-  /** A flush that leaves no key in any database becomes a floor, which frees everything at once. */
   @Override
   public void finish() {
-    if (replacedDatabases != 0
-        && (!heads.hasSpaces()
-            || (entries.holdsOnlyGarbage() && !source.copy().snapshots().any()))) {
-      entries.own().becomeFloor();
-      replacedDatabases = ALL_DATABASES;
-    }
+    heads.finish();
   }
 
   /** Removals that no client asked for. */
@@ -423,7 +403,7 @@ public final class CommandView implements SegmentView {
 
   /** Bit n is set if database n was flushed or swapped, so any of its keys may have changed. */
   public int replacedDatabases() {
-    return replacedDatabases;
+    return heads.replacedDatabases();
   }
 
   /** Marks this as the view of a primary. */

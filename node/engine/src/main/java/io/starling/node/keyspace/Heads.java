@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * was told that it is gone, no primary with another wall clock may show it again.
  */
 final class Heads {
+  static final int ALL_DATABASES = (1 << DatabaseMap.DATABASES) - 1;
+
   private static final int EFFECT_UNITS = 4;
 
   /** Lets the effects of one request hold at most 32 MB. */
@@ -51,6 +53,7 @@ final class Heads {
   private List<Effect> effects = List.of();
   private List<Key> expired = List.of();
   private int expiredFields;
+  private int replacedDatabases;
 
   Heads(Overlay entries, ViewSource source, long wallMillis, BooleanSupplier mayRemove) {
     this.entries = entries;
@@ -132,15 +135,28 @@ final class Heads {
         retire(database);
       }
     }
+    replacedDatabases |= databases;
   }
 
-  /** Returns false if that changes nothing. */
-  boolean swap(int first, int second) {
-    boolean changes = first != second && tally(first).keys() + tally(second).keys() > 0;
-    if (changes) {
+  void swap(int first, int second) {
+    if (first != second && tally(first).keys() + tally(second).keys() > 0) {
       entries.putDatabases(entries.databases().swap(first, second));
+      replacedDatabases |= (1 << first) | (1 << second);
     }
-    return changes;
+  }
+
+  /** A bit for each database that was flushed or swapped. */
+  int replacedDatabases() {
+    return replacedDatabases;
+  }
+
+  /** A flush that leaves no key in any database becomes a floor, which frees everything at once. */
+  void finish() {
+    if (replacedDatabases != 0
+        && (!hasSpaces || (entries.holdsOnlyGarbage() && !entries.copy().snapshots().any()))) {
+      entries.own().becomeFloor();
+      replacedDatabases = ALL_DATABASES;
+    }
   }
 
   private void retire(int database) {
@@ -285,8 +301,19 @@ final class Heads {
     return expired.size();
   }
 
-  /** Follows a rollback of the entries, and removes again the expired keys that came back. */
-  void rollBackTo(Savepoints.Mark mark) {
+  /** 0 stands for the start of the request. */
+  int savepoint() {
+    return entries.own().isEmpty() && effects.isEmpty() && replacedDatabases == 0
+        ? 0
+        : entries
+            .savepoints()
+            .open(new Savepoints.Mark(effects.size(), expired.size(), replacedDatabases));
+  }
+
+  /** Also removes again the expired keys that came back. */
+  void rollBackTo(int savepoint) {
+    Savepoints.Mark mark = entries.savepoints().rollBackTo(savepoint);
+    replacedDatabases = mark.replacedDatabases();
     if (effects.size() > mark.effects()) {
       effects.subList(mark.effects(), effects.size()).clear();
     }

@@ -1,5 +1,6 @@
 package io.starling.node.cli.operate;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import io.starling.node.settings.Setting;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +29,10 @@ class MovePaceIT {
     try (RealNode first = RealNode.found(data.resolve("0"), Map.of(Setting.LEASE, "2s"));
         Jedis client = first.client()) {
       first.await(StatusReport::ready);
+      byte[] incompressible = new byte[10_000];
+      new Random(1).nextBytes(incompressible);
       for (int i = 0; i < 2000; i++) {
-        client.set("key" + i, "v".repeat(10_000));
+        client.set(("key" + i).getBytes(US_ASCII), incompressible);
       }
       assertThrows(JedisDataException.class, () -> client.configSet("move-bandwidth", "1"));
       assertThrows(JedisDataException.class, () -> client.configSet("move-bandwidth-min", "-1"));

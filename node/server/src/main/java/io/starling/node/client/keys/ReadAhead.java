@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the next segments of a {@link SegmentWalk} before the walk reaches them, and keeps their
- * answers until it does: up to 33 pages of about 1 MiB of keys at most.
+ * answers until it does: up to 32 pages of about 1 MiB of keys at most.
  *
  * <p>All questions must be routed by one layout. A segment that has given keys away since refuses
  * them, so the order in which segments answer hides no key.

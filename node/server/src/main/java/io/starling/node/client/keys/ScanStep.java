@@ -141,7 +141,7 @@ final class ScanStep {
       return question(at.startOf(segment));
     }
 
-    /** Beyond the next one, if they hold as many keys as those so far. */
+    /** If they hold as many keys as those so far. */
     private long segmentsNeeded() {
       return (long) ((double) (wanted - found.size()) * answers / found.size());
     }

@@ -81,14 +81,14 @@ class ReadAheadTest {
     assertTrue(scan(1_000, ReadAheadTest::lastPage) <= 13);
     assertEquals(scanned("0", 256), replies);
     assertEquals(256, questions);
-    assertEquals(SegmentSweep.WINDOW + 1, widest);
+    assertEquals(SegmentSweep.WINDOW, widest);
   }
 
   @Test
-  void aShortScanAsksHardlyMoreThanItNeeds() {
-    assertTrue(scan(10, ReadAheadTest::lastPage) <= 4);
+  void aShortScanAsksNoMoreThanItNeeds() {
+    assertTrue(scan(10, ReadAheadTest::lastPage) <= 5);
     assertEquals(scanned(ScanCursor.START.startOf(10).format(LAYOUT), 10), replies);
-    assertTrue(questions <= 11, questions + " questions");
+    assertEquals(10, questions);
   }
 
   @Test
