@@ -57,7 +57,7 @@ final class BlockIndex {
   }
 
   static int place(int entry, int offset) {
-    return entry << OFFSET_BITS | offset;
+    return (entry << OFFSET_BITS) | offset;
   }
 
   static int entryOf(int place) {
@@ -69,6 +69,6 @@ final class BlockIndex {
   }
 
   private int slot(byte[] value, int offset) {
-    return (int) (RecordLayout.getLong(value, offset) * MULTIPLIER >>> shift);
+    return (int) ((RecordLayout.getLong(value, offset) * MULTIPLIER) >>> shift);
   }
 }

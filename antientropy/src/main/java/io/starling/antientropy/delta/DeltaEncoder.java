@@ -201,7 +201,7 @@ public final class DeltaEncoder {
 
     private void writeCopy(int entry, int offset, int length) throws IOException {
       if (length > 0) {
-        out.writeUInt32NoTag(length << 1 | 1);
+        out.writeUInt32NoTag((length << 1) | 1);
         out.writeUInt32NoTag(entry);
         out.writeUInt32NoTag(offset);
       }

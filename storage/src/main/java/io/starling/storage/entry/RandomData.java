@@ -68,7 +68,7 @@ final class RandomData {
   }
 
   private static long bitOf(int word) {
-    return 1L << (word * 0x9e37_79b9 >>> 26);
+    return 1L << ((word * 0x9e37_79b9) >>> 26);
   }
 
   private static boolean contains(int[] words, int word) {

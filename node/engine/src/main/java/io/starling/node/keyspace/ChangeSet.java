@@ -123,6 +123,7 @@ public final class ChangeSet {
     return result == null ? this : result;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Values are never written to.
   private byte @Nullable [] compress(Key key, Change change, Compression compression) {
     byte[] array = change.array();
     if (array == null || change.valueFlags() != ValueType.STRING.flags()) {

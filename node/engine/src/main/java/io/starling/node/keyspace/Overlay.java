@@ -159,6 +159,7 @@ final class Overlay {
     return header == null || header.isTombstone() ? null : header;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Values are never written to.
   void put(Key key, Change change) {
     long bytesBefore = own.bytes();
     Change before = own.put(key, change);
