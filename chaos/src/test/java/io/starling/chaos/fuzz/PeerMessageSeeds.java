@@ -293,6 +293,7 @@ public final class PeerMessageSeeds {
             new ForwardMessage.Forward(9, request),
             new ForwardMessage.Answer(9, nested),
             new ForwardMessage.NotServedHere(9),
+            new ForwardMessage.EarlyAnswer(9, Reply.OK, 5, VERSION),
             new ForwardMessage.Forward(9, request.with(Levels.FollowerRead.TAKEN)),
             new ForwardMessage.ReadElsewhere(9, B))
         .forEach(message -> add(PeerDecoder.FORWARD, ForwardCodec.toProto(message).toByteArray()));

@@ -15,8 +15,8 @@ public final class FeatureLevel {
   public static final int RESILIENT = 4;
 
   /**
-   * Adds what release 0.4.0 would refuse: epochs that skip numbers after a restart, deltas, and
-   * compressed strings.
+   * Adds what release 0.4.0 would refuse: epochs that skip numbers after a restart, deltas, early
+   * answers, and compressed strings.
    */
   public static final int RESTORABLE = 5;
 

@@ -42,6 +42,9 @@ public final class EntryLedger {
     }
   }
 
+  private record EarlyAnswer(Version write, NodeId to, Runnable ifBelieved) {}
+
+  private final Map<Integer, EarlyAnswer> earlyAnswers = new TreeMap<>();
   private final TreeMap<Integer, TreeMap<Key, Known>> bySegment = new TreeMap<>();
   private final TreeMap<Integer, TreeMap<Version, Key>> single = new TreeMap<>();
 
@@ -119,6 +122,19 @@ public final class EntryLedger {
     }
   }
 
+  /** A primary has sent a node an early answer. Only the latest of each segment is followed. */
+  public void answeredEarly(int segment, Version write, NodeId to, Runnable ifBelieved) {
+    earlyAnswers.put(segment, new EarlyAnswer(write, to, ifBelieved));
+  }
+
+  /** A node gives its client an early answer. */
+  public void believed(int segment, Version write, NodeId by) {
+    EarlyAnswer sent = earlyAnswers.get(segment);
+    if (sent != null && sent.write().equals(write) && sent.to().equals(by)) {
+      sent.ifBelieved().run();
+    }
+  }
+
   /** Writes were acknowledged to a client as held by all of these members. */
   public void heldByAll(int segment, List<Write> writes, List<NodeId> members) {
     for (Write write : writes) {
@@ -138,7 +154,7 @@ public final class EntryLedger {
       throw new InvariantViolatedException(
           Invariant.I3,
           segment,
-          "%s at %s was acknowledged at write level all, but %s only reached %s"
+          "%s at %s was acknowledged as held by %s, which only reached %s"
               .formatted(written.key(), written.entry().version(), member, held));
     }
   }

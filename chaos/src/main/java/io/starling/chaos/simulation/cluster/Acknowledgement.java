@@ -8,6 +8,7 @@ import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.Replica;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.EarlyReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.storage.entry.Key;
@@ -103,6 +104,38 @@ final class Acknowledgement implements ReplyReceiver {
     }
     noteIfCommitted();
     receiver.receive(reply);
+  }
+
+  @Override
+  public @Nullable EarlyReceiver early() {
+    EarlyReceiver forwarder = receiver.early();
+    return forwarder == null ? null : new Early(forwarder);
+  }
+
+  /** The write counts as acknowledged once its forwarder believes the answer. */
+  private final class Early implements EarlyReceiver {
+    private final EarlyReceiver forwarder;
+
+    Early(EarlyReceiver forwarder) {
+      this.forwarder = forwarder;
+    }
+
+    @Override
+    public NodeId node() {
+      return forwarder.node();
+    }
+
+    @Override
+    public void receiveIfHeld(Reply reply, Version write) {
+      context.witness().entries().answeredEarly(request.segment(), write, node(), this::believed);
+      forwarder.receiveIfHeld(reply, write);
+    }
+
+    private void believed() {
+      succeeded = true;
+      noteIfCommitted();
+      context.witness().entries().heldByAll(request.segment(), writes, List.of(node()));
+    }
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.metrics.LoopCounter;
+import io.starling.node.replication.EarlyAnswers;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
@@ -21,6 +22,7 @@ import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -229,6 +231,18 @@ public final class NodeDispatcher implements DispatcherHost {
       context.witness().coverage().happened(NodeEvaluation.LeaseRead.BY_SHORTCUT);
     }
     return outcome;
+  }
+
+  @Override
+  public boolean hasAcknowledged(int segment, Version write) {
+    Replica replica = process.shard().replica(segment);
+    boolean believes =
+        !context.sabotage().checksEarlyAnswers()
+            || (replica != null && EarlyAnswers.isConfirmedBy(replica, write));
+    if (believes) {
+      context.witness().entries().believed(segment, write, machine.id());
+    }
+    return believes;
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.EarlyReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
@@ -119,7 +120,17 @@ final class NodeRuns implements RunDispatcher.Loop {
             context,
             process.shard(),
             request,
-            reply -> deferred.forEach(each -> each.receive(reply)));
+            new ReplyReceiver() {
+              @Override
+              public void receive(Reply reply) {
+                deferred.forEach(each -> each.receive(reply));
+              }
+
+              @Override
+              public @Nullable EarlyReceiver early() {
+                return deferred.isEmpty() ? null : deferred.getFirst().early();
+              }
+            });
     machine.takeWrites(request.segment());
     ShortcutOutcome outcome =
         process

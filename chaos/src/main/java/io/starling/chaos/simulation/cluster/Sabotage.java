@@ -135,6 +135,11 @@ public interface Sabotage {
     return false;
   }
 
+  /** Whether a node believes an early answer only if it has acknowledged the write. */
+  default boolean checksEarlyAnswers() {
+    return true;
+  }
+
   /** Whether a request is sent again whose outcome is unknown. */
   default boolean repeatsWhatMayHaveHappened() {
     return false;

@@ -66,4 +66,12 @@ final class BrokenAnswers {
       return true;
     }
   }
+
+  /** A node believes every early answer, also one whose write it has missed. */
+  static final class BelievesEarlyAnswers implements Sabotage {
+    @Override
+    public boolean checksEarlyAnswers() {
+      return false;
+    }
+  }
 }

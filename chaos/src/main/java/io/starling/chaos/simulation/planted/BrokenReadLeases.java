@@ -44,7 +44,7 @@ final class BrokenReadLeases {
   }
 
   private static Sabotage granting(long earlierMillis, UnaryOperator<Grant> change) {
-    return PlantedBug.outputs((self, real) ->
+    return ForwardingOutput.between((self, real) ->
         new ForwardingOutput(real) {
           @Override
           public void send(NodeId to, LeaseMessage message) {
@@ -63,7 +63,7 @@ final class BrokenReadLeases {
   /** A recall is answered in the name of a backup that never gets it. */
   static Sabotage keepsRecalled() {
     Map<NodeId, ShardOutput> outputs = new TreeMap<>();
-    return PlantedBug.outputs((self, real) -> {
+    return ForwardingOutput.between((self, real) -> {
       outputs.put(self, real);
       return new ForwardingOutput(real) {
         @Override

@@ -1,6 +1,7 @@
 package io.starling.chaos.simulation.planted;
 
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.node.command.CommandServices;
 import io.starling.node.lease.LeaseMessage;
@@ -12,6 +13,7 @@ import io.starling.node.shard.ShardOutput;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.StoreExtent;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,16 @@ class ForwardingOutput implements ShardOutput {
 
   ForwardingOutput(ShardOutput real) {
     this.real = real;
+  }
+
+  /** Puts such an output between each shard and its own. */
+  static Sabotage between(BiFunction<NodeId, ShardOutput, ShardOutput> broken) {
+    return new Sabotage() {
+      @Override
+      public ShardOutput outputs(NodeId self, ShardOutput real) {
+        return broken.apply(self, real);
+      }
+    };
   }
 
   @Override

@@ -24,6 +24,7 @@ public final class KnownSeeds {
           LEASE_OF_AN_UNKNOWN_LIST,
           COUNTED_BEFORE_THE_STORE_IS_SYNCED,
           UNFINISHED_AGREEMENT,
+          UNCHECKED_EARLY_ANSWER,
           UNRECORDED_LOG ->
           OptionalLong.of(2);
       case HIDDEN_GAP, FORGOTTEN_TOMBSTONES, LEASE_OF_THE_WEDGED, OUTDATED_LEASE_READ ->

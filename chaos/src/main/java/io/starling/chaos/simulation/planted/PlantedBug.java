@@ -38,9 +38,7 @@ import io.starling.chaos.simulation.RunReport.Failure;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.node.shard.ShardOutput;
-import io.starling.storage.id.NodeId;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -166,6 +164,10 @@ public enum PlantedBug {
       BrokenAnswers.SaysThatItFailed::new),
   REPEATED_REQUEST(
       List.of(I4), "a request with an unknown outcome is retried", BrokenAnswers.AsksAgain::new),
+  UNCHECKED_EARLY_ANSWER(
+      List.of(I3, I4),
+      "a node believes an early answer without holding its write",
+      BrokenAnswers.BelievesEarlyAnswers::new),
   MEMBER_GIVEN_UP_TOO_EARLY(
       List.of(I9),
       "a replica is removed before its replacement is added",
@@ -465,16 +467,7 @@ public enum PlantedBug {
   }
 
   PlantedBug(List<Invariant> breaks, String story, UnaryOperator<ShardOutput> broken) {
-    this(breaks, story, () -> outputs((self, real) -> broken.apply(real)));
-  }
-
-  static Sabotage outputs(BiFunction<NodeId, ShardOutput, ShardOutput> broken) {
-    return new Sabotage() {
-      @Override
-      public ShardOutput outputs(NodeId self, ShardOutput real) {
-        return broken.apply(self, real);
-      }
-    };
+    this(breaks, story, () -> ForwardingOutput.between((self, real) -> broken.apply(real)));
   }
 
   /** The invariants that it breaks. */

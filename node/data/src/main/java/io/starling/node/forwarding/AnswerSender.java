@@ -6,8 +6,10 @@ import io.starling.node.resp.ReplyWriter;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.AnswerPart;
+import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,9 @@ final class AnswerSender {
   /** No reply of feature level 1, whose nodes know no {@link FlatReply}, has a larger item. */
   private static final long ITEM_BYTES_MAX = Entry.VALUE_LENGTH_MAX + 1024L;
 
+  /** An early answer travels twice. */
+  private static final long EARLY_BYTES_MAX = 512;
+
   /** The way to the other nodes. */
   @FunctionalInterface
   interface Link {
@@ -37,6 +42,10 @@ final class AnswerSender {
   private final Link link;
   private final long partBytes;
   private final SortedSet<NodeId> crowded = new TreeSet<>();
+  private long lastId;
+  private long lastConnection;
+  private long lastNanos;
+  private boolean lastCameAlone;
 
   /**
    * @param partBytes see {@link DispatcherSettings}
@@ -71,6 +80,27 @@ final class AnswerSender {
             ErrorCode.UNKNOWN,
             "the write was applied, but its reply was dropped because the peer send queue is full");
     boolean _ = link.send(to, mayHaveWritten ? new Answer(id, lost) : new NotServedHere(id));
+  }
+
+  /**
+   * Notes a forward, and says whether it follows no other of its connection that came with it. The
+   * rest of a pipeline would gain little from early answers, and pay for two answers each.
+   */
+  boolean comesAlone(long connection, long id, long nowNanos) {
+    if (id != lastId || connection != lastConnection) {
+      lastCameAlone = connection != lastConnection || nowNanos != lastNanos;
+      lastId = id;
+      lastConnection = connection;
+      lastNanos = nowNanos;
+    }
+    return lastCameAlone;
+  }
+
+  /** Sends a small reply ahead of its commit. It may be lost. */
+  void answerEarly(NodeId to, long id, Reply reply, int segment, Version write) {
+    if (!FlatReply.isTooDeepForMessage(reply) && ReplyWriter.sizeOf(reply) <= EARLY_BYTES_MAX) {
+      boolean _ = link.send(to, new EarlyAnswer(id, reply, segment, write));
+    }
   }
 
   private static boolean isOneItem(Reply reply) {

@@ -7,6 +7,7 @@ import io.starling.node.forwarding.PipelineOrder.Line;
 import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.EarlyReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,6 +208,11 @@ final class Attempt implements ReplyReceiver {
   @Override
   public void evaluated() {
     receiver.evaluated();
+  }
+
+  @Override
+  public @Nullable EarlyReceiver early() {
+    return receiver.early();
   }
 
   @Override

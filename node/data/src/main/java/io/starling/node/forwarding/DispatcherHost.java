@@ -11,6 +11,7 @@ import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -86,6 +87,11 @@ public interface DispatcherHost {
   default ShortcutOutcome readByLease(
       RequestRun run, int index, @Nullable Shortcut shortcut, Now now) {
     return ShortcutOutcome.ELSEWHERE;
+  }
+
+  /** Whether this node has just acknowledged a write as a backup that counts in the majority. */
+  default boolean hasAcknowledged(int segment, Version write) {
+    return false;
   }
 
   /** Whether this node is a member of a segment and has no read lease of it. */

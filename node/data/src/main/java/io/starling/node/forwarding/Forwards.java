@@ -173,10 +173,25 @@ final class Forwards {
   /** Expands the request's run, if it is in one. */
   @Nullable Forwarded find(long id) {
     Sent sent = inRuns == 0 ? null : runs.find(id);
-    if (sent != null && sent.requests().waiting() != 0) {
+    if (sent != null && isWaiting(sent, id)) {
       expand(sent);
     }
     return byId.get(id);
+  }
+
+  private boolean isWaiting(Sent sent, long id) {
+    return ((sent.requests().waiting() >>> runs.indexOf(sent, id)) & 1) != 0;
+  }
+
+  /** Whether a request is certainly the only write of its connection and segment in flight. */
+  boolean isSoleWrite(long id) {
+    Sent sent = inRuns == 0 ? null : runs.find(id);
+    if (sent != null && isWaiting(sent, id)) {
+      RequestRun run = sent.requests().run();
+      return writes[bucketOf(run.origin().connection(), run.segment(runs.indexOf(sent, id)))] == 1;
+    }
+    Forwarded single = byId.get(id);
+    return single != null && writes[bucketOf(single.attempt().request())] == 1;
   }
 
   /**

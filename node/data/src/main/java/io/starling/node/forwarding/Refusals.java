@@ -40,6 +40,10 @@ final class Refusals {
     boolean _ = host.send(from, new NotServedHere(id, resuming));
   }
 
+  AnswerSender answers() {
+    return answers;
+  }
+
   /** After a lost write, the sender must decide anew about what it had sent behind it. */
   void answer(NodeId from, long id, SegmentRequest request, Reply reply) {
     if (FailedWrites.isLoss(reply) && request.mayWrite() && !request.isTransactionStep()) {

@@ -12,6 +12,7 @@ import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.AnswerPart;
+import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
@@ -282,7 +283,9 @@ public final class RequestDispatcher {
 
   /** A request that another node forwarded; it is served here or refused at once. */
   public void serveForwarded(NodeId from, Forward message, Now now) {
-    ReplyReceiver sendBack = reply -> refusals.answer(from, message.id(), message.request(), reply);
+    boolean alone =
+        answers.comesAlone(message.request().connection(), message.id(), now.monotonicNanos());
+    ReplyReceiver sendBack = new Forwarder(refusals, from, message.id(), message.request(), alone);
     Attempt attempt = begin(message.request(), sendBack, now);
     if (refusals.include(from, message)) {
       refusals.refuse(from, message.id(), message.request(), now.monotonicNanos());
@@ -311,7 +314,7 @@ public final class RequestDispatcher {
     }
   }
 
-  /** What came back for a request that was forwarded from here. */
+  /** What came back for a request that was forwarded from here, other than an early answer. */
   public void answered(ForwardMessage message, Now now) {
     if (message instanceof AnswerPart part && !part.last()) {
       Forwarded asked = forwarded.find(part.id());
@@ -346,6 +349,7 @@ public final class RequestDispatcher {
       case NotServedHere refused -> refused(found.attempt(), found.to(), now);
       case ReadElsewhere elsewhere -> startFollowerRead(found.attempt(), elsewhere.node(), now);
       case Forward strayed -> {}
+      case EarlyAnswer early -> throw new IllegalArgumentException("unchecked: " + early);
       case AnswerPart last -> {
         found.attempt().gather(last.items());
         found.attempt().receiveGathered(last.flattened());

@@ -10,12 +10,14 @@ import io.starling.node.replication.protocol.ShortcutOutcome;
 import io.starling.node.replication.protocol.ShortcutOutcome.Deferral;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardedRun;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.EarlyReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
 import java.util.Objects;
@@ -82,6 +84,15 @@ public final class RunDispatcher {
    * of these.
    */
   public void answered(ForwardMessage message, Now now) {
+    if (message instanceof EarlyAnswer early) {
+      endAnswers();
+      // An earlier write might still end as unknown, and no later one may then have succeeded.
+      if (dispatcher.forwarded().isSoleWrite(early.id())
+          && host.hasAcknowledged(early.segment(), early.write())) {
+        answered(new Answer(early.id(), early.reply()), now);
+      }
+      return;
+    }
     Sent sent =
         message instanceof Answer answer && !(answer.reply() instanceof Reply.Failure)
             ? dispatcher.forwarded().collect(answer)
@@ -326,12 +337,18 @@ public final class RunDispatcher {
     private final NodeId from;
     private final ForwardedRun forwarded;
     private final long[] ids;
+    private final boolean alone;
 
     OfPeer(NodeId from, ForwardedRun forwarded, Now now) {
       super(forwarded.run(), now);
       this.from = from;
       this.forwarded = forwarded;
       this.ids = forwarded.ids();
+      this.alone =
+          ids.length == 1
+              && dispatcher
+                  .answers()
+                  .comesAlone(run.origin().connection(), ids[0], now.monotonicNanos());
     }
 
     @Override
@@ -356,7 +373,12 @@ public final class RunDispatcher {
 
     @Override
     public ReplyReceiver receiver(int index) {
-      return reply -> dispatcher.refusals().answer(from, ids[index], run.request(index), reply);
+      return new Forwarder(dispatcher.refusals(), from, ids[index], run.request(index), alone);
+    }
+
+    @Override
+    public @Nullable EarlyReceiver early(int index) {
+      return alone ? receiver(index).early() : null;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.starling.node.forwarding;
 
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.SegmentRouter.EarlyReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,11 @@ final class WaitingRun {
     void answered(long requests);
 
     ReplyReceiver receiver(int index);
+
+    /** See {@link ReplyReceiver#early}. */
+    default @Nullable EarlyReceiver early(int index) {
+      return null;
+    }
 
     BrokenLines brokenLines();
   }
@@ -63,12 +69,20 @@ final class WaitingRun {
   /** Adds one request, and returns the receiver of its reply. */
   ReplyReceiver await(int index) {
     waiting |= 1L << index;
-    return reply -> {
-      Attempt expanded = attempts == null ? null : attempts[index];
-      if (expanded != null) {
-        expanded.receive(reply);
-      } else if (take(index, reply)) {
-        owner.answered(1L << index);
+    return new ReplyReceiver() {
+      @Override
+      public void receive(Reply reply) {
+        Attempt expanded = attempts == null ? null : attempts[index];
+        if (expanded != null) {
+          expanded.receive(reply);
+        } else if (take(index, reply)) {
+          owner.answered(1L << index);
+        }
+      }
+
+      @Override
+      public @Nullable EarlyReceiver early() {
+        return owner.early(index);
       }
     };
   }

@@ -217,6 +217,8 @@ final class CommandExecution {
       }
       if (!mayWrite && !step) {
         waiter.reportEvaluatedRead();
+      } else if (wrote) {
+        stream.evaluated(waiter, request.levels().write());
       }
     }
     return Outcome.TAKEN;

@@ -186,6 +186,10 @@ final class Follower implements Role {
     return taking.take(request, receiver);
   }
 
+  FollowerAppends appends() {
+    return appends;
+  }
+
   /** Null until a read has come that a lease would let this node answer. */
   @Nullable HeldReadLease readLease() {
     return readLease;

@@ -57,6 +57,7 @@ final class FollowerAppends {
   private long gapSinceNanos;
   private boolean marking;
   private Version refused = Version.ZERO;
+  private Version counted = Version.ZERO;
 
   /** An older write must not be applied: the tombstone that would stop it may have been purged. */
   private Version equalThrough = Version.ZERO;
@@ -86,6 +87,11 @@ final class FollowerAppends {
     if (hadGap) {
       tick();
     }
+  }
+
+  /** Whether this is the last write that was acknowledged at once, and counts in the majority. */
+  boolean hasCounted(Version write) {
+    return write.equals(counted) && !write.equals(Version.ZERO);
   }
 
   /** A synchronisation has made the copy equal to the primary's at this version. */
@@ -167,6 +173,7 @@ final class FollowerAppends {
         output.whenLogDurable(() -> output.send(primary, answer));
       } else if (output.acknowledgesAtOnce()) {
         output.send(primary, answer);
+        counted = member && answer.counts() ? version : Version.ZERO;
       } else {
         output.whenAcknowledgeable(position, () -> output.send(primary, answer));
       }

@@ -203,6 +203,17 @@ final class PendingWrites {
     return commits;
   }
 
+  /** The only write in flight, if the acknowledgement of this member would commit it. */
+  @Nullable PendingWrite awaitingOnly(int slot) {
+    PendingWrite write = uncommitted == 1 && readerSlots == 0 ? oldestUncommitted() : null;
+    return write != null
+            && !write.requiresSync()
+            && !write.isHeldBy(slot)
+            && write.isHeldByMajority(majority - 1)
+        ? write
+        : null;
+  }
+
   /** Sets the slots that hold read leases, and commits what has waited only for others. */
   void awaitReaders(long slots) {
     readerSlots = slots;

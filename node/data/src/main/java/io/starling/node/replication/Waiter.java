@@ -2,9 +2,12 @@ package io.starling.node.replication;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.SegmentRouter.EarlyReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.entry.Version;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reply that is held back until the writes it rests on are committed. Answers exactly once.
@@ -49,6 +52,17 @@ final class Waiter {
     if (outstanding == 0 && !answered) {
       answered = true;
       receiver.receive(reply);
+    }
+  }
+
+  @Nullable EarlyReceiver earlyReceiver() {
+    return wrote && !answered && !(reply instanceof Reply.Failure) ? receiver.early() : null;
+  }
+
+  /** Sends the reply ahead, unless it waits for more than the commit of this write. */
+  void answerEarly(EarlyReceiver early, Version awaited) {
+    if (outstanding == 1) {
+      early.receiveIfHeld(reply, awaited);
     }
   }
 

@@ -55,6 +55,7 @@ final class WriteStream implements RemovalWriter {
   private final WriteQueue queue;
   private final WriteDelivery delivery;
   private final GroupingRule grouping;
+  private final EarlyAnswers earlyAnswers;
   private final Runnable sendNextGroup = this::sendNextGroup;
   private @Nullable KeyObservers observers;
   private long nextSequence = 1;
@@ -79,6 +80,7 @@ final class WriteStream implements RemovalWriter {
     this.followers = followers;
     this.pending = pending;
     this.queue = pending.queue();
+    this.earlyAnswers = new EarlyAnswers(replica.configuration(), context, followers, pending);
     this.grouping = new GroupingRule(followers.otherMembers().isEmpty());
     this.delivery = new WriteDelivery(replica, context, followers, pending);
   }
@@ -356,6 +358,17 @@ final class WriteStream implements RemovalWriter {
       waiter.committed();
     }
     countOwnCopy(sent);
+    for (int i = 0; i < writers.size(); i++) {
+      Writer writer = writers.get(i);
+      earlyAnswers.offer(writer.waiter(), writer.level());
+    }
+  }
+
+  /** A command has ended whose changes were given to {@link #write}. */
+  void evaluated(Waiter waiter, WriteLevel level) {
+    if (queue.isEmpty()) {
+      earlyAnswers.offer(waiter, level);
+    }
   }
 
   /** Fails the queued writes after an unexpected exception, so that no group is applied twice. */

@@ -1,6 +1,7 @@
 package io.starling.node.routing;
 
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 
@@ -26,6 +27,12 @@ public sealed interface ForwardMessage {
 
   /** The request was evaluated, or refused for good. */
   record Answer(long id, Reply reply) implements ForwardMessage {}
+
+  /**
+   * An answer that counts only if its receiver has just acknowledged this write, and so knows that
+   * it has committed. The answer proper follows. From feature level 5.
+   */
+  record EarlyAnswer(long id, Reply reply, int segment, Version write) implements ForwardMessage {}
 
   /**
    * Some items of an answer that is too large for one message, in order.

@@ -3,10 +3,13 @@ package io.starling.node.routing;
 import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Takes a request to where its segment is served. */
 public interface SegmentRouter {
@@ -38,6 +41,16 @@ public interface SegmentRouter {
         });
   }
 
+  /** The node that has forwarded a write, and may learn of its commit before the primary. */
+  interface EarlyReceiver {
+    NodeId node();
+
+    /**
+     * Sends it a reply that holds once it has this write. The reply proper follows all the same.
+     */
+    void receiveIfHeld(Reply reply, Version write);
+  }
+
   /** Receives the one reply to a request. */
   @FunctionalInterface
   interface ReplyReceiver {
@@ -59,6 +72,11 @@ public interface SegmentRouter {
      * reply, so later writes cannot change it. A receiver need not pass this on.
      */
     default void evaluated() {}
+
+    /** Null unless the reply may be sent ahead. A receiver need not pass this on. */
+    default @Nullable EarlyReceiver early() {
+      return null;
+    }
 
     /** The client connection that waits for the reply, also if its request is unordered. */
     default long connection() {

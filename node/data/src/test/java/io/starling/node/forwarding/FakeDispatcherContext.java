@@ -15,6 +15,7 @@ import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class FakeDispatcherContext implements DispatcherHost {
   boolean linked = true;
   final List<ReadReceiver> reading = new ArrayList<>();
   @Nullable NodeId ramp;
+  @Nullable Version acknowledged;
   boolean reads;
   boolean hot;
   boolean silent;
@@ -63,6 +65,11 @@ final class FakeDispatcherContext implements DispatcherHost {
     return sendsOn
         ? new NotServed(Reason.RAMPING, ramp)
         : new NotServed(Reason.NOT_PRIMARY, primary);
+  }
+
+  @Override
+  public boolean hasAcknowledged(int segment, Version write) {
+    return write.equals(acknowledged);
   }
 
   @Override

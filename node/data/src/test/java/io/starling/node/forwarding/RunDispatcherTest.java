@@ -5,12 +5,15 @@ import static io.starling.node.forwarding.FakeDispatcherContext.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.ShortcutOutcome;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +50,52 @@ class RunDispatcherTest {
     assertEquals(List.of(3, 2), loop.deliveries);
     assertEquals(List.of(), loop.offered);
     assertEquals(0, loop.dispatcher.outstanding());
+  }
+
+  @Test
+  void anEarlyAnswerCountsOnlyWithItsWriteAndOnlyOnce() {
+    loop.ask("INCR", 1, 0);
+    Version write = new Version(2, 5);
+    List<EarlyAnswer> early = List.of(new EarlyAnswer(102, Reply.number(7), 0, write));
+
+    loop.host.acknowledged = new Version(2, 4);
+    loop.receive(early);
+    assertEquals(Map.of(), loop.replies);
+    loop.host.acknowledged = write;
+    loop.receive(early);
+    loop.receive(List.of(new Answer(102, Reply.failure(ErrorCode.UNKNOWN, "the epoch has ended"))));
+
+    assertEquals(Map.of(0, ":7"), loop.replies);
+    assertEquals(0, loop.dispatcher.outstanding());
+  }
+
+  @Test
+  void anEarlyAnswerDoesNotPassAWriteWhoseOutcomeIsOpen() {
+    loop.ask("INCR", 1, 0, 1);
+    loop.ask("DECR", 1, 0);
+    Version write = new Version(2, 5);
+    loop.host.acknowledged = write;
+
+    loop.receive(List.of(new EarlyAnswer(110, Reply.OK, 0, write)));
+    assertEquals(Map.of(), loop.replies);
+    loop.receive(List.of(new EarlyAnswer(106, Reply.number(1), 1, write), loop.answer(1)));
+    assertEquals(Map.of(1, ":1"), loop.replies);
+    loop.receive(List.of(loop.answer(0)));
+    assertEquals(List.of(1, 1), loop.deliveries);
+  }
+
+  @Test
+  void onlyTheFirstRequestOfAPipelineMayBeAnsweredEarly() {
+    loop.host.primary = FakeDispatcherContext.SELF;
+    loop.outcomes = _ -> ShortcutOutcome.DECLINED;
+
+    loop.askAsPeer("INCR", 1, 0);
+    loop.askAsPeer("DECR", 1, 0, 1);
+    loop.askAsPeer("INCR", 2, 0);
+
+    assertEquals(
+        List.of(true, false, false, true),
+        loop.host.taken.stream().map(each -> each.early() != null).toList());
   }
 
   @Test

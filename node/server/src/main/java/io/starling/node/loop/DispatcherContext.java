@@ -5,6 +5,7 @@ import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
+import io.starling.node.replication.EarlyAnswers;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
@@ -17,6 +18,7 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.ShardOutput;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -102,6 +104,12 @@ record DispatcherContext(
   public ShortcutOutcome readByLease(
       RequestRun run, int index, @Nullable Shortcut shortcut, Now now) {
     return shard.backupReads().shortcut(run, index, shortcut, now);
+  }
+
+  @Override
+  public boolean hasAcknowledged(int segment, Version write) {
+    Replica replica = shard.replica(segment);
+    return replica != null && EarlyAnswers.isConfirmedBy(replica, write);
   }
 
   @Override

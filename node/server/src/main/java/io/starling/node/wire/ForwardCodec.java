@@ -9,6 +9,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.AnswerPart;
+import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
@@ -29,6 +30,12 @@ public final class ForwardCodec {
     switch (message) {
       case Forward forward -> proto.setForward(request(forward));
       case Answer answer -> proto.setAnswer(toProto(answer.reply()));
+      case EarlyAnswer early ->
+          proto.setEarlyAnswer(
+              EarlyAnswerProto.newBuilder()
+                  .setReply(toProto(early.reply()))
+                  .setSegment(early.segment())
+                  .setWrite(WriteCodec.toProto(early.write())));
       case AnswerPart part ->
           proto.setAnswerPart(
               AnswerPartProto.newBuilder()
@@ -115,6 +122,14 @@ public final class ForwardCodec {
             new Forward(
                 proto.getId(), request(proto.getForward()), proto.getForward().getResumes());
         case ANSWER -> new Answer(proto.getId(), fromProto(proto.getAnswer()));
+        case EARLY_ANSWER -> {
+          EarlyAnswerProto early = proto.getEarlyAnswer();
+          yield new EarlyAnswer(
+              proto.getId(),
+              fromProto(early.getReply()),
+              WriteCodec.segment(early.getSegment()),
+              WriteCodec.fromProto(early.getWrite()));
+        }
         case ANSWER_PART -> {
           AnswerPartProto part = proto.getAnswerPart();
           yield new AnswerPart(

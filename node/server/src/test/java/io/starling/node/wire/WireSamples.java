@@ -239,6 +239,8 @@ final class WireSamples {
         Combinators.combine(Arbitraries.longs(), requests, Arbitraries.of(true, false))
             .as(Forward::new),
         Combinators.combine(Arbitraries.longs(), replies(2)).as(Answer::new),
+        Combinators.combine(Arbitraries.longs(), replies(2), segments(), versions())
+            .as(ForwardMessage.EarlyAnswer::new),
         Combinators.combine(
                 Arbitraries.longs(),
                 replies(1).list().ofMaxSize(3),

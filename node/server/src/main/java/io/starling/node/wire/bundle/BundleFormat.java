@@ -17,8 +17,9 @@ public final class BundleFormat {
    */
   static final byte APPEND_RECORDS = 8;
 
-  /** From feature level 5. */
+  // From feature level 5.
   static final byte APPEND_DELTA = 15;
+  static final byte EARLY_ANSWER = 16;
 
   /**
    * In the context number of a forward: its database and user follow. Below feature level 3 there

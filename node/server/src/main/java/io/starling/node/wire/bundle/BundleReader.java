@@ -9,6 +9,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardedRun;
 import io.starling.node.wire.WriteCodec;
 import io.starling.storage.entry.Version;
@@ -95,10 +96,20 @@ public final class BundleReader {
       int segment = WriteCodec.segment(in.readUInt32());
       receiver.receive(
           WriteCodec.delta(segment, in.readUInt64(), in.readFixed64(), in.readBytes()));
+    } else if (type == BundleFormat.EARLY_ANSWER) {
+      receiver.receive(earlyAnswer());
     } else {
       long id = in.readFixed64();
       receiver.receive(new Answer(id, BundledReplies.read(type, in, length)));
     }
+  }
+
+  private EarlyAnswer earlyAnswer() throws IOException {
+    int segment = WriteCodec.segment(in.readUInt32());
+    Version write = WriteCodec.version(in.readUInt64(), in.readFixed64());
+    byte type = in.readRawByte();
+    long id = in.readFixed64();
+    return new EarlyAnswer(id, BundledReplies.read(type, in, length), segment, write);
   }
 
   private Write.Put put(byte type, Version version) throws IOException {

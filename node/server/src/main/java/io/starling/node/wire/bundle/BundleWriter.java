@@ -10,6 +10,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.AppendDelta;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.RequestRun;
@@ -89,6 +90,9 @@ public final class BundleWriter {
   /** Returns false, and adds nothing, if a bundle cannot carry the message. */
   public boolean add(ForwardMessage message) {
     try {
+      if (message instanceof EarlyAnswer early) {
+        return addEarlyAnswer(early);
+      }
       return message instanceof Forward forward
           ? addForward(forward)
           : message instanceof Answer answer && addAnswer(answer);
@@ -252,14 +256,31 @@ public final class BundleWriter {
   }
 
   private boolean addAnswer(Answer answer) throws IOException {
-    Reply reply = answer.reply();
-    if (!BundledReplies.fits(reply, CONTENT_BYTES_MAX, featureLevel.getAsInt())) {
-      return false;
+    boolean fits = fits(answer.reply());
+    if (fits) {
+      writeAnswer(answer.id(), answer.reply());
     }
+    return fits;
+  }
+
+  private boolean addEarlyAnswer(EarlyAnswer early) throws IOException {
+    boolean fits = fits(early.reply());
+    if (fits) {
+      Version write = early.write();
+      begin(BundleFormat.EARLY_ANSWER, early.segment(), write.epoch(), write.sequence());
+      writeAnswer(early.id(), early.reply());
+    }
+    return fits;
+  }
+
+  private boolean fits(Reply reply) {
+    return BundledReplies.fits(reply, CONTENT_BYTES_MAX, featureLevel.getAsInt());
+  }
+
+  private void writeAnswer(long id, Reply reply) throws IOException {
     byte type = BundledReplies.typeOf(reply);
     out.write(type);
-    out.writeFixed64NoTag(answer.id());
+    out.writeFixed64NoTag(id);
     BundledReplies.write(type, reply, out);
-    return true;
   }
 }
