@@ -83,7 +83,7 @@ public record EntryHeader(
   }
 
   public boolean hasExpiringFields() {
-    return hasExpiringFields(flags);
+    return (flags & EXPIRING_FIELDS) != 0 && !isCompressed(flags);
   }
 
   /** Whether these are the flags of a hash with {@link #EXPIRING_FIELDS}. */
@@ -92,7 +92,7 @@ public record EntryHeader(
   }
 
   public boolean isCompressed() {
-    return isCompressed(flags);
+    return (flags & ~BATCH) == COMPRESSED;
   }
 
   /** Whether these are the flags of a string that is {@link #COMPRESSED}. */

@@ -41,6 +41,9 @@ final class SpaceAdmission {
 
   /** Why a write cannot run; null if it can. A removal needs only room in the journals. */
   @Nullable Reply refusal(boolean needsMemory, WriteLevel level) {
+    if (!isAnyPeerShort()) {
+      return needsMemory ? context.eviction().refusal() : null;
+    }
     int spare = level == WriteLevel.ALL ? 0 : followers.spareMembers();
     if (followers.membersShortOf(Shortage.DISK) > spare) {
       return DISKS_FULL;
@@ -54,7 +57,11 @@ final class SpaceAdmission {
 
   /** Why the backups leave no majority with room for more data; null if they do. */
   @Nullable Reply backupsRefusal() {
-    return backupsRefusal(followers.spareMembers());
+    return isAnyPeerShort() ? backupsRefusal(followers.spareMembers()) : null;
+  }
+
+  private boolean isAnyPeerShort() {
+    return followers.hasShortage() || context.peers().hasShortage();
   }
 
   /**

@@ -232,14 +232,17 @@ public record Keys(
 
   private static List<byte[]> counted(List<byte[]> arguments, int countIndex) {
     int first = countIndex + 1;
+    byte[] text = arguments.get(countIndex);
+    if (text.length == 1 && text[0] == '1' && first < arguments.size()) {
+      // Most scripts have one key, and a request asks for its keys several times.
+      return List.of(arguments.get(first));
+    }
     try {
-      long count = Integers.parseCount(arguments.get(countIndex));
+      long count = Integers.parseCount(text);
       if (count > arguments.size() - first) {
         return List.of();
       }
-      return count == 1
-          ? List.of(arguments.get(first))
-          : new ArrayList<>(arguments.subList(first, first + (int) count));
+      return new ArrayList<>(arguments.subList(first, first + (int) count));
     } catch (RefusedException malformed) {
       return List.of();
     }
