@@ -10,6 +10,7 @@ import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.segment.DamagedEntryException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -44,7 +45,7 @@ public final class EntryLedger {
 
   private record EarlyAnswer(Version write, NodeId to, Runnable ifBelieved) {}
 
-  private final Map<Integer, EarlyAnswer> earlyAnswers = new TreeMap<>();
+  private final Map<Integer, List<EarlyAnswer>> earlyAnswers = new TreeMap<>();
   private final TreeMap<Integer, TreeMap<Key, Known>> bySegment = new TreeMap<>();
   private final TreeMap<Integer, TreeMap<Version, Key>> single = new TreeMap<>();
 
@@ -122,16 +123,19 @@ public final class EntryLedger {
     }
   }
 
-  /** A primary has sent a node an early answer. Only the latest of each segment is followed. */
+  /** A primary has sent an early answer. Only those of a segment's latest write are followed. */
   public void answeredEarly(int segment, Version write, NodeId to, Runnable ifBelieved) {
-    earlyAnswers.put(segment, new EarlyAnswer(write, to, ifBelieved));
+    List<EarlyAnswer> sent = earlyAnswers.computeIfAbsent(segment, _ -> new ArrayList<>());
+    sent.removeIf(earlier -> !earlier.write().equals(write));
+    sent.add(new EarlyAnswer(write, to, ifBelieved));
   }
 
-  /** A node gives its client an early answer. */
+  /** A node gives its client an early answer, which vouches for all commands of that write. */
   public void believed(int segment, Version write, NodeId by) {
-    EarlyAnswer sent = earlyAnswers.get(segment);
-    if (sent != null && sent.write().equals(write) && sent.to().equals(by)) {
-      sent.ifBelieved().run();
+    for (EarlyAnswer sent : earlyAnswers.getOrDefault(segment, List.of())) {
+      if (sent.write().equals(write) && sent.to().equals(by)) {
+        sent.ifBelieved().run();
+      }
     }
   }
 

@@ -111,12 +111,23 @@ class EarlyAnswersTest implements ReplyReceiver, EarlyReceiver {
   void notIfTheCommitNeedsMore() {
     start();
     assertNoEarlyAnswer(new Levels(WriteLevel.ALL, ReadLevel.PRIMARY));
+    start(new Ensemble("abcd", "a/abcd"));
+    assertNoEarlyAnswer(Levels.DEFAULT);
     start(new Ensemble("abcde", "a/abcde"));
     assertNoEarlyAnswer(Levels.DEFAULT);
     start();
     ensemble.actor('a').syncFirst();
     ensemble.actor('a').holdDisk();
     assertNoEarlyAnswer(Levels.DEFAULT);
+  }
+
+  @Test
+  void notConfirmedByABackupThatStillAwaitsItsDisk() {
+    start();
+    ensemble.actor('b').syncFirst();
+    ensemble.actor('b').holdDisk();
+    forward("SET k 1", Levels.DEFAULT);
+    assertFalse(EarlyAnswers.isConfirmedBy(ensemble.replica('b'), early.getFirst()));
   }
 
   @Test
