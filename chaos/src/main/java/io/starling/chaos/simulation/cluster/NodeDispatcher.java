@@ -9,7 +9,6 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.metrics.LoopCounter;
-import io.starling.node.replication.EarlyAnswers;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
@@ -238,7 +237,7 @@ public final class NodeDispatcher implements DispatcherHost {
     Replica replica = process.shard().replica(segment);
     boolean believes =
         !context.sabotage().checksEarlyAnswers()
-            || (replica != null && EarlyAnswers.isConfirmedBy(replica, write));
+            || (replica != null && replica.hasAcknowledged(write));
     if (believes) {
       context.witness().entries().believed(segment, write, machine.id());
     }

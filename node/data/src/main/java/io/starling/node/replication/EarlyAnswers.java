@@ -3,14 +3,13 @@ package io.starling.node.replication;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRouter.EarlyReceiver;
-import io.starling.storage.entry.Version;
 import io.starling.storage.id.FeatureLevel;
 
 /**
  * Answers a forwarded write before its commit, if the forwarding node's own copy completes the
  * majority (docs/design/replication.md#early-answers).
  */
-public final class EarlyAnswers {
+final class EarlyAnswers {
   private final ReplicaContext context;
   private final ProgressTracker followers;
   private final PendingWrites pending;
@@ -25,11 +24,6 @@ public final class EarlyAnswers {
     this.followers = followers;
     this.pending = pending;
     this.allowed = configuration.featureLevel() >= FeatureLevel.RESTORABLE;
-  }
-
-  /** Whether a backup has just acknowledged this write, and counts in the majority with it. */
-  public static boolean isConfirmedBy(Replica replica, Version write) {
-    return replica.role() instanceof Follower follower && follower.appends().hasCounted(write);
   }
 
   /**

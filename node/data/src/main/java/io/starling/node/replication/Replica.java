@@ -32,6 +32,7 @@ import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -255,6 +256,11 @@ public final class Replica implements SegmentLocks.RequestServer {
     state.wake();
     heat.used(context.nanos());
     return role instanceof Follower follower && follower.read(request, receiver);
+  }
+
+  /** Whether this backup has just acknowledged a write, and counts in the majority with it. */
+  public boolean hasAcknowledged(Version write) {
+    return role instanceof Follower follower && follower.appends().hasCounted(write);
   }
 
   /** A scan has skipped a damaged entry of this copy. */

@@ -82,7 +82,7 @@ class EarlyAnswersTest implements ReplyReceiver, EarlyReceiver {
     start();
     forward(command, Levels.DEFAULT);
     assertEquals(List.of(ensemble.replica('a').copy().highestVersion()), early);
-    assertTrue(EarlyAnswers.isConfirmedBy(ensemble.replica('b'), early.getFirst()));
+    assertTrue(ensemble.replica('b').hasAcknowledged(early.getFirst()));
     assertEquals(List.of(), replies);
     RecordedReplies read = ensemble.submit('a', "GET k");
     assertEquals("", read.toString());
@@ -95,7 +95,7 @@ class EarlyAnswersTest implements ReplyReceiver, EarlyReceiver {
     start();
     ensemble.hold("a>b");
     forward("SET k 1", Levels.DEFAULT);
-    assertFalse(EarlyAnswers.isConfirmedBy(ensemble.replica('b'), early.getFirst()));
+    assertFalse(ensemble.replica('b').hasAcknowledged(early.getFirst()));
   }
 
   @Test
@@ -127,7 +127,7 @@ class EarlyAnswersTest implements ReplyReceiver, EarlyReceiver {
     ensemble.actor('b').syncFirst();
     ensemble.actor('b').holdDisk();
     forward("SET k 1", Levels.DEFAULT);
-    assertFalse(EarlyAnswers.isConfirmedBy(ensemble.replica('b'), early.getFirst()));
+    assertFalse(ensemble.replica('b').hasAcknowledged(early.getFirst()));
   }
 
   @Test

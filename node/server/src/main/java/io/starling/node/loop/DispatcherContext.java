@@ -5,7 +5,6 @@ import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
-import io.starling.node.replication.EarlyAnswers;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
@@ -109,7 +108,7 @@ record DispatcherContext(
   @Override
   public boolean hasAcknowledged(int segment, Version write) {
     Replica replica = shard.replica(segment);
-    return replica != null && EarlyAnswers.isConfirmedBy(replica, write);
+    return replica != null && replica.hasAcknowledged(write);
   }
 
   @Override
