@@ -242,7 +242,7 @@ public record Keys(
       if (count > arguments.size() - first) {
         return List.of();
       }
-      return new ArrayList<>(arguments.subList(first, first + (int) count));
+      return List.copyOf(arguments.subList(first, first + (int) count));
     } catch (RefusedException malformed) {
       return List.of();
     }

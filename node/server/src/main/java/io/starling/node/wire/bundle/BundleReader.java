@@ -82,25 +82,26 @@ public final class BundleReader {
       return;
     }
     forwards.deliver(receiver);
-    if (type == BundleFormat.APPEND
-        || type == BundleFormat.APPEND_RECORDS
-        || type == BundleFormat.APPENDED) {
-      int segment = WriteCodec.segment(in.readUInt32());
-      long epoch = in.readUInt64();
-      long sequence = in.readFixed64();
-      receiver.receive(
-          type == BundleFormat.APPENDED
-              ? new Appended(segment, epoch, sequence, in.readBool())
-              : new Append(segment, epoch, put(type, WriteCodec.version(epoch, sequence))));
-    } else if (type == BundleFormat.APPEND_DELTA) {
-      int segment = WriteCodec.segment(in.readUInt32());
-      receiver.receive(
-          WriteCodec.delta(segment, in.readUInt64(), in.readFixed64(), in.readBytes()));
-    } else if (type == BundleFormat.EARLY_ANSWER) {
-      receiver.receive(earlyAnswer());
-    } else {
-      long id = in.readFixed64();
-      receiver.receive(new Answer(id, BundledReplies.read(type, in, length)));
+    switch (type) {
+      case BundleFormat.APPEND, BundleFormat.APPEND_RECORDS, BundleFormat.APPENDED -> {
+        int segment = WriteCodec.segment(in.readUInt32());
+        long epoch = in.readUInt64();
+        long sequence = in.readFixed64();
+        receiver.receive(
+            type == BundleFormat.APPENDED
+                ? new Appended(segment, epoch, sequence, in.readBool())
+                : new Append(segment, epoch, put(type, WriteCodec.version(epoch, sequence))));
+      }
+      case BundleFormat.APPEND_DELTA -> {
+        int segment = WriteCodec.segment(in.readUInt32());
+        receiver.receive(
+            WriteCodec.delta(segment, in.readUInt64(), in.readFixed64(), in.readBytes()));
+      }
+      case BundleFormat.EARLY_ANSWER -> receiver.receive(earlyAnswer());
+      default -> {
+        long id = in.readFixed64();
+        receiver.receive(new Answer(id, BundledReplies.read(type, in, length)));
+      }
     }
   }
 
