@@ -13,8 +13,10 @@ import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,11 +95,15 @@ class RedisToolsIT {
   }
 
   private void runWorkload() {
+    // Does not compress, so that the keys exceed the limit in checkEvictions.
+    byte[] noise = new byte[750];
+    new Random(1).nextBytes(noise);
+    String value = Base64.getEncoder().encodeToString(noise);
     for (RealNode node : nodes) {
       try (Jedis client = node.client()) {
         String prefix = node.port() + ":";
         for (int i = 0; i < KEYS / nodes.size(); i++) {
-          client.set(prefix + i, "v".repeat(1_000));
+          client.set(prefix + i, value);
           client.get(prefix + i);
         }
         client.mget(prefix + 0, prefix + 1, "a", "b", "c");
