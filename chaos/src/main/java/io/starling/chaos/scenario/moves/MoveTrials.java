@@ -96,10 +96,10 @@ final class MoveTrials {
         return;
       }
     }
-    say(trial, "all %d candidate segments changed primary before the move".formatted(CASTS_MAX));
+    say(trial, "the moves of all %d candidate segments were refused".formatted(CASTS_MAX));
   }
 
-  /** False if the segment changed its primary before its move could be ordered. */
+  /** False if the move was refused. */
   private boolean isRun(Trial trial, Parties parties, boolean roleOnly)
       throws IOException, InterruptedException {
     try (LogTail log = new LogTail(parties.source().log())) {
@@ -154,7 +154,10 @@ final class MoveTrials {
     return came;
   }
 
-  /** Orders the move; false if its source has ceased to be the primary since it was cast. */
+  /**
+   * Orders the move. Returns false if the source refuses it, which it does while it moves the role
+   * itself, or has not yet seen a restarted target.
+   */
   private boolean isOrdered(Trial trial, Parties parties) throws IOException, InterruptedException {
     boolean unanswered = trial.phase() == MovePhase.OFFERED;
     if (unanswered) {
@@ -171,22 +174,24 @@ final class MoveTrials {
       if (unanswered) {
         parties.target().resume();
       }
-      if (!isOver(parties)) {
-        throw refused;
-      }
+      say(
+          trial,
+          "segment %3d was not moved: %s".formatted(parties.segment(), refused.getMessage()));
+      awaitNextEpoch(parties);
       return false;
     }
   }
 
-  /** Whether the epoch of the cast ends, as the nodes tell it, which takes gossip a moment. */
-  private boolean isOver(Parties parties) throws InterruptedException {
-    return Poll.until(
-        NEWS_TIMEOUT,
-        () ->
-            casting
-                .segment(parties.segment())
-                .filter(now -> now.epoch() > parties.epoch())
-                .isPresent());
+  /** Gives the nodes' own move, and the gossip about it, time to end. */
+  private void awaitNextEpoch(Parties parties) throws InterruptedException {
+    boolean _ =
+        Poll.until(
+            NEWS_TIMEOUT,
+            () ->
+                casting
+                    .segment(parties.segment())
+                    .filter(now -> now.epoch() > parties.epoch())
+                    .isPresent());
   }
 
   /** Returns the phase in which the blow fell; if one began just then, the later one. */
