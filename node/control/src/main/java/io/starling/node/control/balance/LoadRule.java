@@ -195,7 +195,9 @@ final class LoadRule {
     boolean lasting = present && waits.hasOverloadLasted();
     Hold ofCopies =
         Hold.first(
-            Obstacle.COPIES_NOT_DUE.when(!lasting && !isSure(risk)), waits.ofCopies(cluster));
+            Obstacle.COPIES_NOT_DUE.when(!lasting && !isSure(risk)),
+            waits.whileForecastToPass(risk, cluster),
+            waits.ofCopies(cluster));
     OverloadRule<NodeId> rule =
         state.rule.overload().within(constraints(cluster, urgency, lasting));
     Ruling ruling =

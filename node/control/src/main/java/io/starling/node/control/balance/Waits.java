@@ -165,6 +165,19 @@ final class Waits {
         Obstacle.COPIES_NOT_DUE.when(beginning), reliefs.afterLoadMoved(SETTLED, cluster));
   }
 
+  /** No copy is made for a load near the threshold that is forecast to fall, unless it stays. */
+  @Nullable Hold whileForecastToPass(OverloadRisk risk, ProjectedCluster cluster) {
+    if (state.horizons.isEmpty() || risk.utilisation() > risk.threshold() + risk.deviation()) {
+      return null;
+    }
+    double soon =
+        cluster.ofNode(state.self).mean(1, Resource.RATES.indexOf(risk.resource()))
+            / cluster.ownCapacity().get(risk.resource());
+    return risk.horizon().isZero() && soon < risk.utilisation() - risk.deviation()
+        ? Obstacle.COPIES_NOT_DUE.lasting(left(state.horizons.getFirst(), overloadNanos))
+        : null;
+  }
+
   /**
    * @param needed whether most of the load would stay if roles passed
    */
