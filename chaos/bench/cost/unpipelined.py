@@ -10,6 +10,11 @@ MIX_RATE = 2_000
 HASHES, LISTS, SORTED_SETS, MEMBERS = 2_000, 500, 100, 200
 
 
+def encode(command):
+    words = command.split()
+    return f"*{len(words)}\r\n" + "".join(f"${len(word)}\r\n{word}\r\n" for word in words)
+
+
 class Connection:
     def __init__(self, address, password):
         self.socket = socket.create_connection(address, timeout=30)
@@ -20,10 +25,8 @@ class Connection:
         self.replies.close()
         self.socket.close()
 
-    def send(self, command):
-        words = command.split()
-        bulks = "".join(f"${len(word)}\r\n{word}\r\n" for word in words)
-        self.socket.sendall(f"*{len(words)}\r\n{bulks}".encode())
+    def send(self, *commands):
+        self.socket.sendall("".join(map(encode, commands)).encode())
 
     def skip_reply(self):
         """Reads a reply, and returns its first line."""
