@@ -2,6 +2,7 @@
 import base64
 import contextlib
 import random
+import statistics
 import time
 
 import unpipelined
@@ -79,7 +80,7 @@ def bytes_of_changes(connection, relay):
             # The slower backup may not have its share yet.
             connection.call("WAIT 2 1000")
             passes.append((relay.bytes - before) / KEYS)
-        counts[name] = sorted(passes)[PASSES // 2]
+        counts[name] = statistics.median(passes)
     return counts
 
 
