@@ -10,6 +10,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.keyspace.TransactionRecord;
@@ -93,6 +94,27 @@ class TransactionProtocolTest {
 
     assertTrue(results.stream().allMatch(CompletableFuture::isDone));
     assertEquals("[100, 100, 100]", cluster.show(cluster.multi("GET a; GET b; GET c")));
+  }
+
+  @Test
+  void transactionsKeepTheirPlacesInAQueueThatAdvancesSlowly() {
+    cluster.slowNetwork = true;
+    List<Integer> order = new ArrayList<>();
+    List<CompletableFuture<Reply>> results = new ArrayList<>();
+    for (int i = 0; i < 800; i++) {
+      int arrival = i;
+      results.add(cluster.multi("INCR a; INCR b").whenComplete((_, _) -> order.add(arrival)));
+      long sent = cluster.group.nanos;
+      cluster.awaitUntil("a tick", () -> cluster.group.nanos > sent);
+    }
+    long lastArrival = cluster.group.nanos;
+    results.forEach(cluster::await);
+
+    assertTrue(cluster.group.nanos - lastArrival > TransactionDriver.DEADLINE.toNanos());
+    assertEquals("[800, 800]", cluster.show(cluster.multi("GET a; GET b")));
+    for (int place = 0; place < order.size(); place++) {
+      assertTrue(Math.abs(order.get(place) - place) <= 10, "in the order " + order);
+    }
   }
 
   @Test

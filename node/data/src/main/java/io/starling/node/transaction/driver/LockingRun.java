@@ -43,6 +43,9 @@ abstract class LockingRun {
   /** With less time left, a run passes barriers, so that they cannot make it fail. */
   private static final long YIELD_NANOS_MIN = TransactionDriver.DEADLINE.toNanos() / 2;
 
+  /** The longest extension of the deadline for the time in queues that advance. */
+  private static final Duration QUEUED_MAX = Duration.ofSeconds(25);
+
   private final RunHost driver;
   private final Transaction transaction;
   private final TransactionRunner.Listener listener;
@@ -55,6 +58,9 @@ abstract class LockingRun {
 
   /** Spent in rounds that met a large request or waited for one. It extends the deadline. */
   private long blockedNanos;
+
+  /** Spent in queues that were advancing when the primary's limit on a wait ended. */
+  private long queuedNanos;
 
   private boolean awaitsLarge;
   private long reservedBytes;
@@ -183,12 +189,15 @@ abstract class LockingRun {
 
   private void lock(List<Integer> segments, boolean wait) {
     long sentNanos = driver.nanos();
-    long leftNanos = deadline().toNanos() + blockedNanos - (sentNanos - startedNanos);
+    long extendedNanos = blockedNanos + Math.min(queuedNanos, QUEUED_MAX.toNanos());
+    long leftNanos = deadline().toNanos() + extendedNanos - (sentNanos - startedNanos);
     if (leftNanos <= 0) {
       timedOut();
       return;
     }
     boolean yields = barriers == null && !reads.holdsLocks() && leftNanos >= YIELD_NANOS_MIN;
+    int waitedMillis =
+        wait ? Math.clamp((sentNanos - startedNanos) / 1_000_000, 0, Integer.MAX_VALUE) : 0;
     List<SegmentRequest> requests = new ArrayList<>();
     for (int segment : segments) {
       SegmentReads known = reads.of(segment);
@@ -196,6 +205,7 @@ abstract class LockingRun {
           request(segment)
               .setWait(wait)
               .setYields(yields)
+              .setWaitedMillis(waitedMillis)
               .setHoldMillis(holdMillis())
               .setLayoutVersion(reads.layout().version());
       if (known.grant() == 0) {
@@ -203,10 +213,11 @@ abstract class LockingRun {
       }
       requests.add(sender.read(segment, sender.step(known.grant()).setLock(lock)));
     }
-    sender.sendAll(requests, replies -> driver.execute(this, () -> answered(replies, sentNanos)));
+    sender.sendAll(
+        requests, replies -> driver.execute(this, () -> answered(replies, sentNanos, wait)));
   }
 
-  private void answered(SortedMap<Integer, Reply> replies, long sentNanos) {
+  private void answered(SortedMap<Integer, Reply> replies, long sentNanos, boolean waited) {
     List<Integer> contended = new ArrayList<>();
     List<Integer> heldByLarge = new ArrayList<>();
     for (Map.Entry<Integer, Reply> each : replies.entrySet()) {
@@ -241,6 +252,8 @@ abstract class LockingRun {
     }
     if (awaitsLarge || !heldByLarge.isEmpty()) {
       blockedNanos += driver.nanos() - sentNanos;
+    } else if (waited && !contended.isEmpty()) {
+      queuedNanos += driver.nanos() - sentNanos;
     }
     awaitsLarge = !heldByLarge.isEmpty();
     if (awaitsLarge) {

@@ -6,6 +6,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.StepStatus;
 import io.starling.storage.entry.Key;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -54,7 +55,7 @@ public final class LockQueue {
   private final Server server;
   private final LinkedHashSet<LockWait> waiting = new LinkedHashSet<>();
   private final Map<Long, Deque<LockWait>> byConnection = new LinkedHashMap<>();
-  private final Map<Key, TreeSet<Long>> ticketsByClaim = new LinkedHashMap<>();
+  private final Map<Key, TreeSet<LockWait>> byClaim = new LinkedHashMap<>();
   private @Nullable LockWait running;
   private long nextTicket;
   private long tickWorkUnits;
@@ -102,21 +103,21 @@ public final class LockQueue {
       byConnection.computeIfAbsent(request.connection(), _ -> new ArrayDeque<>()).add(wait);
     }
     wait.claims()
-        .forEach(
-            key -> ticketsByClaim.computeIfAbsent(key, _ -> new TreeSet<>()).add(wait.ticket()));
+        .forEach(key ->
+            byClaim.computeIfAbsent(key, _ -> new TreeSet<>(LockWait.OLDEST_FIRST)).add(wait));
   }
 
-  /** Whether a request that came before this one waits for a key. */
+  /** Whether a request that has waited longer than this one waits for a key. */
   boolean isClaimedBefore(LockWait wait, Key stored) {
-    TreeSet<Long> tickets = ticketsByClaim.get(stored);
-    return tickets != null && tickets.first() < wait.ticket();
+    TreeSet<LockWait> claimants = byClaim.get(stored);
+    return claimants != null && LockWait.OLDEST_FIRST.compare(claimants.first(), wait) < 0;
   }
 
   /** Whether a request that came before this one waits for a key that no large request holds. */
   boolean hasClaimBefore(LockWait wait) {
-    return ticketsByClaim.entrySet().stream()
-        .anyMatch(claim ->
-            claim.getValue().first() < wait.ticket() && !locks.isLockedByLarge(claim.getKey()));
+    return byClaim.entrySet().stream()
+        .filter(claim -> !locks.isLockedByLarge(claim.getKey()))
+        .anyMatch(claim -> claim.getValue().stream().anyMatch(it -> it.ticket() < wait.ticket()));
   }
 
   /** Counts the evaluation of a resubmitted request, stopped or not. */
@@ -176,6 +177,7 @@ public final class LockQueue {
 
   /**
    * Hands back the requests that wait for a large one, and fails others that have waited too long.
+   * A transaction whose queue advances is told to ask again.
    */
   public void expire(long nowNanos) {
     List<LockWait> old =
@@ -195,8 +197,11 @@ public final class LockQueue {
         List<LockWait> line = late.request().mayWrite() ? lineFrom(late) : List.of(late);
         line.forEach(this::remove);
         late.receive(
-            Reply.failure(
-                ErrorCode.TRYAGAIN, "timed out waiting for a key that a transaction has locked"));
+            late.hasAdvanced()
+                ? StepStatus.CONFLICT.reply()
+                : Reply.failure(
+                    ErrorCode.TRYAGAIN,
+                    "timed out waiting for a key that a transaction has locked"));
         line.stream().filter(wait -> !wait.equals(late)).forEach(LockWait::notServed);
       }
     }
@@ -233,7 +238,7 @@ public final class LockQueue {
   private void remove(LockWait wait) {
     waiting.remove(wait);
     removeFrom(byConnection, wait.request().connection(), wait);
-    wait.claims().forEach(key -> removeFrom(ticketsByClaim, key, wait.ticket()));
+    wait.claims().forEach(key -> removeFrom(byClaim, key, wait));
   }
 
   private static <K, V> void removeFrom(Map<K, ? extends Collection<V>> map, K key, V value) {

@@ -9,6 +9,7 @@ import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.SegmentLayout;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,9 @@ record LockRequest(
 
   /** Null if the keys may be locked. Throws if the step has to wait. */
   @Nullable Reply refusal(List<Key> keys) {
+    if (lock.getWait()) {
+      waiter.queues(Duration.ofMillis(lock.getWaitedMillis()));
+    }
     if (lock.getYields() && locks.barriers().hasBefore(waiter.ticket())) {
       if (lock.getWait()) {
         // It claims nothing, or transactions that hold locks would wait for it.

@@ -8,6 +8,8 @@ import io.starling.node.keyspace.KeyGuard;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -18,11 +20,22 @@ import org.jspecify.annotations.Nullable;
  * A request that may have to wait for locks. Guards its evaluations, and notes what stopped them.
  */
 public final class LockWait implements KeyGuard, ReplyReceiver {
+  static final Comparator<LockWait> OLDEST_FIRST =
+      (a, b) ->
+          a.waitsSinceNanos == b.waitsSinceNanos
+              ? Long.compare(a.ticket, b.ticket)
+              : Long.signum(a.waitsSinceNanos - b.waitsSinceNanos);
+
   private final LockTable locks;
   private final SegmentRequest request;
   private final ReplyReceiver receiver;
   private final long ticket;
   private final long arrivedNanos;
+
+  /** Its arrival, or the start of a transaction that has queued before. */
+  private long waitsSinceNanos;
+
+  private boolean asksAgain;
 
   /** A scan waits only for transactions that were there before it, so it cannot starve. */
   private final long lastTokenAtArrival;
@@ -45,7 +58,21 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
     this.receiver = receiver;
     this.ticket = ticket;
     this.arrivedNanos = nowNanos;
+    this.waitsSinceNanos = nowNanos;
     this.lastTokenAtArrival = locks.lastToken();
+  }
+
+  /** Marks it as a transaction that has asked to queue. Must come before it claims a key. */
+  void queues(Duration waitedBefore) {
+    waitsSinceNanos = arrivedNanos - waitedBefore.toNanos();
+    asksAgain = true;
+  }
+
+  /** Whether it {@link #queues} for a key that has changed hands since it arrived. */
+  boolean hasAdvanced() {
+    return asksAgain
+        && claims.stream()
+            .anyMatch(key -> locks.hasHolder(key, grant -> grant.token() - lastTokenAtArrival > 0));
   }
 
   /** Guards an evaluation, up to {@link #endEvaluation}. */
