@@ -43,6 +43,12 @@ final class WarmUp {
    */
   private static final double LOOP_SHARE_MAX = 0.6;
 
+  /**
+   * Of a fair share, while the compilers take the rest of such a quota. The code is half as fast
+   * until they finish, and a loop that later fills the quota would never let them.
+   */
+  private static final double COMPILING_SHARE_MAX = 0.5;
+
   private static final double USED_UP = 0.95;
 
   /** Of a fair share. More roles on their way would come too late to heed that the node is full. */
@@ -100,7 +106,7 @@ final class WarmUp {
         runners.put(status.nodeId(), new Runner(incarnation, nowNanos, /* cold= */ false));
       } else if (!before.cold
           && isWarming(status.nodeId())
-          && (isFull(status.report().load()) || awaitsRoles(status.nodeId()))) {
+          && (isFull(status.report().load(), partOf(before)) || awaitsRoles(status.nodeId()))) {
         runners.put(
             status.nodeId(),
             new Runner(incarnation, before.sinceNanos + elapsedNanos, /* cold= */ false));
@@ -109,13 +115,14 @@ final class WarmUp {
     runners.forgetAbsent(statuses);
   }
 
-  private static boolean isFull(LoadReport load) {
+  private static boolean isFull(LoadReport load, double part) {
     double cores = load.capacity().cpu();
     if (cores >= 1 || load.loops().size() != 1) {
       return load.isSaturated();
     }
-    return load.loops().getFirst().busy() >= LOOP_SHARE_MAX
-        && (load.isSaturated() || load.used().cpu() >= USED_UP * cores);
+    boolean usedUp = load.used().cpu() >= USED_UP * cores;
+    return (usedUp && part >= COMPILING_SHARE_MAX)
+        || (load.loops().getFirst().busy() >= LOOP_SHARE_MAX && (usedUp || load.isSaturated()));
   }
 
   private boolean awaitsRoles(NodeId node) {
@@ -150,8 +157,12 @@ final class WarmUp {
     if (runner == null || runner.cold) {
       return 0;
     }
-    double part = (double) (nowNanos - runner.sinceNanos) / length.toNanos();
+    double part = partOf(runner);
     return part >= 1 ? Integer.MAX_VALUE : 1 + (int) (part * fairShare);
+  }
+
+  private double partOf(Runner warming) {
+    return (double) (nowNanos - warming.sinceNanos) / length.toNanos();
   }
 
   /** Whether a node may be given more later. */

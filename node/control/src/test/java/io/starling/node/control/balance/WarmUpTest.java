@@ -104,6 +104,19 @@ class WarmUpTest {
   }
 
   @Test
+  void getsHalfOfItsShareWhileItsCompilersUseUpASmallQuota() {
+    world.ownCores = 0.4;
+    world.loopCounts.put(id(1), 1);
+    world.compilerCpu = 0.4;
+    rolesAfter(100);
+    assertEquals(33, warmUp.rolesMax(id(1)));
+
+    world.compilerCpu = 0;
+    rolesAfter(7);
+    assertFalse(warmUp.isWarming(id(1)));
+  }
+
+  @Test
   void getsNoFurtherRolesWhileManyAreOnTheirWay() {
     int before = rolesAfter(13);
     warmUp.planned(Map.of(id(4), 3));

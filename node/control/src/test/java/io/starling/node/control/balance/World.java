@@ -92,6 +92,8 @@ final class World {
    */
   final TreeMap<NodeId, Integer> loopCounts = new TreeMap<>();
 
+  double compilerCpu;
+
   /** Nodes whose loop 0 makes requests wait. If there is one, all report their last second. */
   final TreeSet<NodeId> saturated = new TreeSet<>();
 
@@ -246,7 +248,11 @@ final class World {
     Resources movable = new Resources(used(node), memoryUsed + bytes, bytes, 0, io);
     Resources used =
         new Resources(
-            used(node) + backgroundCpu.getOrDefault(node, 0.0), memoryUsed + bytes, bytes, 0, io);
+            used(node) + backgroundCpu.getOrDefault(node, 0.0) + compilerCpu,
+            memoryUsed + bytes,
+            bytes,
+            0,
+            io);
     float price = workPrices.getOrDefault(node, 1f);
     float more = price * (float) (usedInAnHour(node) - used(node));
     return new NodeStatus(
