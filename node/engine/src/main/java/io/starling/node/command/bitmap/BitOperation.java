@@ -95,9 +95,7 @@ enum BitOperation {
       for (int i = 0; i < repeated.length; i++) {
         repeated[i] = (byte) (repeated[i] | (result[i] & block[i]));
       }
-      for (int i = 0; i < count; i++) {
-        result[i] = (byte) apply(result[i], block[i]);
-      }
+      apply(result, block);
     }
     for (int i = 0; i < repeated.length; i++) {
       result[i] = (byte) (result[i] & ~repeated[i]);
@@ -105,13 +103,29 @@ enum BitOperation {
     return result;
   }
 
-  private int apply(byte result, byte source) {
-    return switch (this) {
-      case AND, ANDOR -> result & source;
-      case OR, ONE -> result | source;
-      case XOR, NOT -> result ^ source;
-      case DIFF -> source & ~result;
-      case DIFF1 -> result & ~source;
-    };
+  /** One plain loop for each operation, which the compiler turns into vector instructions. */
+  private void apply(byte[] result, byte[] source) {
+    switch (this) {
+      case AND, ANDOR -> and(result, 0, source, 0);
+      case DIFF -> and(result, -1, source, 0);
+      case DIFF1 -> and(result, 0, source, -1);
+      case OR, ONE -> {
+        for (int i = 0; i < result.length; i++) {
+          result[i] = (byte) (result[i] | source[i]);
+        }
+      }
+      case XOR, NOT -> {
+        for (int i = 0; i < result.length; i++) {
+          result[i] = (byte) (result[i] ^ source[i]);
+        }
+      }
+    }
+  }
+
+  /** A flip of -1 inverts its operand. */
+  private static void and(byte[] result, int resultFlip, byte[] source, int sourceFlip) {
+    for (int i = 0; i < result.length; i++) {
+      result[i] = (byte) ((result[i] ^ resultFlip) & (source[i] ^ sourceFlip));
+    }
   }
 }

@@ -7,12 +7,18 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.string.StringValue;
 import io.starling.storage.entry.Key;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.List;
 
 /** Counts and finds bits in a range. The holes of a sparse string are skipped. */
 final class BitSearch {
   private static final int WORDS_PER_BLOCK = Bits.BLOCK_BYTES / Long.BYTES;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
   /** Bit offsets, both inclusive. */
   private record Range(long first, long last) {
@@ -94,10 +100,23 @@ final class BitSearch {
     long ones = 0;
     long at = skipHole(value, range.first());
     while (at <= range.last()) {
-      for (ByteBuffer block = range.block(value, at); block.hasRemaining(); at += Long.SIZE) {
-        ones += Long.bitCount(range.mask(block.getLong(), at));
+      ByteBuffer block = range.block(value, at);
+      int lastByte = block.capacity() - Long.BYTES;
+      long lastAt = at + (long) lastByte * Byte.SIZE;
+      ones += Long.bitCount(range.mask(block.getLong(0), at));
+      if (lastByte > 0) {
+        ones += onesIn(block.array(), Long.BYTES, lastByte);
+        ones += Long.bitCount(range.mask(block.getLong(lastByte), lastAt));
       }
-      at = skipHole(value, at);
+      at = skipHole(value, lastAt + Long.SIZE);
+    }
+    return ones;
+  }
+
+  private static int onesIn(byte[] bytes, int from, int end) {
+    int ones = 0;
+    for (int i = from; i < end; i += Long.BYTES) {
+      ones += Long.bitCount((long) WORDS.get(bytes, i));
     }
     return ones;
   }
