@@ -23,6 +23,7 @@ import io.starling.node.level.NodeLevel;
 import io.starling.node.platform.Threads;
 import io.starling.node.wire.CatalogCodec;
 import io.starling.node.wire.PeerKind;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
     this.level = disk.level();
     this.transport = transport;
     this.configurations = configurations;
-    this.file = new CatalogFile(directory);
+    this.file = new CatalogFile(directory, () -> disk.level().current() >= FeatureLevel.RESTORABLE);
     CatalogFile.Content stored = file.read();
     this.writer = stored == null ? random.nextLong() : stored.writer();
     this.replica =
