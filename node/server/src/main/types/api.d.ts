@@ -196,6 +196,17 @@ declare namespace Api {
     share: number;
   }
 
+  interface Expense {
+    name: string;
+    millisPerSecond: number;
+  }
+
+  interface HotKeys {
+    hot: HotKey[];
+    trending: HotKey[];
+    expensive: { commands: Expense[]; keys: Expense[]; clients: Expense[] };
+  }
+
   interface Decision {
     atMillis: number;
     node: string;

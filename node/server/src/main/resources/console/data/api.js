@@ -90,7 +90,7 @@ export const chains = source("chains", {});
 /** @type {Source<{decisions: Api.Decision[]}>} */
 export const decisions = source("decisions");
 
-/** @type {Source<{hot: Api.HotKey[], trending: Api.HotKey[]}>} */
+/** @type {Source<Api.HotKeys>} */
 export const hotKeys = source("hotkeys", {});
 
 /** @type {(query: Record<string, string>) => Source<Api.History>} */

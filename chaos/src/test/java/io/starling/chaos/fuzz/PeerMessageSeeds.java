@@ -207,6 +207,7 @@ public final class PeerMessageSeeds {
             new ReplicaMessage.DepartureNoted(5, 4),
             new ReplicaMessage.MemoryFull(5, 4),
             new ReplicaMessage.EvictionWanted(5, 4, 1000),
+            new ReplicaMessage.KeysUsed(5, 4, ByteString.copyFrom(new byte[16]), ByteString.EMPTY),
             new ReplicaMessage.CopySummary(5, 3, 2, true, VERSION, -1),
             new ReplicaMessage.Sync(5, 3, new SyncMessage.PullRequest(8)),
             new ReplicaMessage.Barrier(5, 3, 17),
@@ -294,6 +295,7 @@ public final class PeerMessageSeeds {
             new ForwardMessage.Answer(9, nested),
             new ForwardMessage.NotServedHere(9),
             new ForwardMessage.EarlyAnswer(9, Reply.OK, 5, VERSION),
+            new ForwardMessage.Took(9, 80_000),
             new ForwardMessage.Forward(9, request.with(Levels.FollowerRead.TAKEN)),
             new ForwardMessage.ReadElsewhere(9, B))
         .forEach(message -> add(PeerDecoder.FORWARD, ForwardCodec.toProto(message).toByteArray()));

@@ -13,27 +13,30 @@ import java.util.Optional;
 public final class VictimChooser {
   private VictimChooser() {}
 
-  /** An entry that may be given up. */
-  public record Candidate(Key key, EntryHeader header) {}
+  /**
+   * An entry that may be given up.
+   *
+   * @param use of the keys of its segment
+   */
+  public record Candidate(Key key, EntryHeader header, AccessSketch use) {}
 
   /**
    * The entry to give up, if the policy allows any. Tombstones hold no memory worth having and are
    * never chosen.
    *
-   * @param use of the keys of the segment
-   * @param nowMillis on the clock of the sketch
+   * @param nowMillis on the clock of the sketches
    */
   public static Optional<Key> choose(
-      EvictionPolicy policy, List<Candidate> candidates, AccessSketch use, long nowMillis) {
+      EvictionPolicy policy, List<Candidate> candidates, long nowMillis) {
     List<Candidate> allowed =
         policy.needsDeadline()
             ? candidates.stream().filter(candidate -> candidate.header().expires()).toList()
             : candidates;
     return switch (policy) {
       case NOEVICTION -> Optional.empty();
-      case ALLKEYS_LRU, VOLATILE_LRU -> first(allowed, byIdleTime(use, nowMillis));
+      case ALLKEYS_LRU, VOLATILE_LRU -> first(allowed, byIdleTime(nowMillis));
       case ALLKEYS_LFU, VOLATILE_LFU ->
-          first(allowed, byFrequency(use, nowMillis).thenComparing(byIdleTime(use, nowMillis)));
+          first(allowed, byFrequency(nowMillis).thenComparing(byIdleTime(nowMillis)));
       case VOLATILE_TTL ->
           first(
               allowed, Comparator.comparingLong(candidate -> candidate.header().expireAtMillis()));
@@ -53,13 +56,13 @@ public final class VictimChooser {
         .map(Candidate::key);
   }
 
-  private static Comparator<Candidate> byIdleTime(AccessSketch use, long nowMillis) {
+  private static Comparator<Candidate> byIdleTime(long nowMillis) {
     return Comparator.comparingLong(
-        candidate -> -use.idleMillis(candidate.key().placementHash(), nowMillis));
+        candidate -> -candidate.use().idleMillis(candidate.key().placementHash(), nowMillis));
   }
 
-  private static Comparator<Candidate> byFrequency(AccessSketch use, long nowMillis) {
+  private static Comparator<Candidate> byFrequency(long nowMillis) {
     return Comparator.comparingInt(
-        candidate -> use.frequency(candidate.key().placementHash(), nowMillis));
+        candidate -> candidate.use().frequency(candidate.key().placementHash(), nowMillis));
   }
 }

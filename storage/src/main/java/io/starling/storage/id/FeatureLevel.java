@@ -16,7 +16,7 @@ public final class FeatureLevel {
 
   /**
    * Adds what release 0.4.0 would refuse: epochs that skip numbers after a restart, deltas, early
-   * answers, and compressed strings.
+   * answers, compressed strings, reports of key use and times, and the catalog's log.
    */
   public static final int RESTORABLE = 5;
 

@@ -7,6 +7,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.eviction.VictimChooser.Candidate;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -54,9 +55,8 @@ final class EvictionTest {
     List<Candidate> candidates = List.of(candidate("a", 0, 0), candidate("b", 9_000, 0));
     for (String name : List.of("volatile-lru", "volatile-lfu", "volatile-random")) {
       EvictionPolicy policy = EvictionPolicy.named(name).orElseThrow();
-      assertEquals(chosen("b"), VictimChooser.choose(policy, candidates, use, 2_000));
-      assertEquals(
-          Optional.empty(), VictimChooser.choose(policy, candidates.subList(0, 1), use, 2_000));
+      assertEquals(chosen("b"), VictimChooser.choose(policy, candidates, 2_000));
+      assertEquals(Optional.empty(), VictimChooser.choose(policy, candidates.subList(0, 1), 2_000));
     }
   }
 
@@ -82,18 +82,16 @@ final class EvictionTest {
   void timeToLiveGivesUpTheKeyThatExpiresFirstAndNoneWithoutADeadline() {
     List<Candidate> candidates =
         List.of(candidate("a", 0, 0), candidate("b", 900, 0), candidate("c", 800, 0));
-    assertEquals(
-        chosen("c"), VictimChooser.choose(EvictionPolicy.VOLATILE_TTL, candidates, use, 0));
+    assertEquals(chosen("c"), VictimChooser.choose(EvictionPolicy.VOLATILE_TTL, candidates, 0));
     assertEquals(
         Optional.empty(),
-        VictimChooser.choose(EvictionPolicy.VOLATILE_TTL, candidates.subList(0, 1), use, 0));
+        VictimChooser.choose(EvictionPolicy.VOLATILE_TTL, candidates.subList(0, 1), 0));
   }
 
   @Test
   void neverGivesUpATombstoneNorAnythingWithoutAPolicy() {
     List<Candidate> tombstone = List.of(candidate("a", 0, EntryHeader.TOMBSTONE));
-    assertEquals(
-        Optional.empty(), VictimChooser.choose(EvictionPolicy.ALLKEYS_LRU, tombstone, use, 0));
+    assertEquals(Optional.empty(), VictimChooser.choose(EvictionPolicy.ALLKEYS_LRU, tombstone, 0));
     assertEquals(Optional.empty(), choose(EvictionPolicy.NOEVICTION, 0));
   }
 
@@ -110,6 +108,35 @@ final class EvictionTest {
     assertTrue(shared.idleMillis(hash, 3_000) <= alone.idleMillis(hash, 3_000));
   }
 
+  @Test
+  void usesSurviveResizingAndAHandoverToASketchOfAnotherSize() {
+    use("often", 1_000, 10_000);
+    use("lately", 9_000, 1);
+    long often = Key.of("often").placementHash();
+    long lately = Key.of("lately").placementHash();
+    int frequency = use.frequency(often, 10_000);
+    use.resize(4_096);
+    use.resize(512);
+
+    for (int cells : new int[] {256, 512, 8_192}) {
+      AccessSketch next = new AccessSketch(cells, 500_000);
+      for (int part = 0; part < use.partCount(100); part++) {
+        next.merge(ByteBuffer.wrap(use.encode(part, 100, 10_000)), 500_000);
+      }
+      assertEquals(frequency, next.frequency(often, 500_000));
+      assertEquals(9_000, next.idleMillis(often, 500_000));
+      assertEquals(1_000, next.idleMillis(lately, 500_000));
+      assertEquals(10_000, next.idleMillis(Key.of("never").placementHash(), 500_000));
+    }
+  }
+
+  @Property
+  void anyBytesMayBeMerged(@ForAll byte[] part) {
+    AccessSketch sketch = new AccessSketch(4, 0);
+    sketch.merge(ByteBuffer.wrap(part), 1_000);
+    assertTrue(sketch.idleMillis(1, 1_000) >= 0);
+  }
+
   private void use(String key, long nowMillis, int times) {
     for (int i = 0; i < times; i++) {
       use.used(Key.of(key).placementHash(), nowMillis, random.nextLong());
@@ -119,15 +146,15 @@ final class EvictionTest {
   private Optional<Key> choose(EvictionPolicy policy, long nowMillis) {
     List<Candidate> candidates =
         List.of(candidate("a", 0, 0), candidate("b", 0, 0), candidate("c", 0, 0));
-    return VictimChooser.choose(policy, candidates, use, nowMillis);
+    return VictimChooser.choose(policy, candidates, nowMillis);
   }
 
   private static Optional<Key> chosen(String key) {
     return Optional.of(Key.of(key));
   }
 
-  private static Candidate candidate(String key, long expireAtMillis, int flags) {
+  private Candidate candidate(String key, long expireAtMillis, int flags) {
     return new Candidate(
-        Key.of(key), new EntryHeader(new Version(1, 1), expireAtMillis, flags, 0, 0));
+        Key.of(key), new EntryHeader(new Version(1, 1), expireAtMillis, flags, 0, 0), use);
   }
 }

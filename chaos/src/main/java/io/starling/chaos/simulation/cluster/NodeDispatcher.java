@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,7 +179,7 @@ public final class NodeDispatcher implements DispatcherHost {
   }
 
   @Override
-  public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+  public void runLarge(SegmentRequest request, ReplyReceiver reply) {
     process.transactions().runLarge(request, reply);
   }
 

@@ -14,7 +14,6 @@ import io.starling.node.transaction.proto.TransactionProto.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 
 /**
  * Runs the real driver and recovery of transactions on a simulated node. Steps are queued, as in an
@@ -65,7 +64,7 @@ final class NodeTransactions {
             reply -> context.queue().after(0, () -> process.inLoop(then)));
   }
 
-  void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+  void runLarge(SegmentRequest request, ReplyReceiver reply) {
     driver.runLarge(request, reply);
   }
 

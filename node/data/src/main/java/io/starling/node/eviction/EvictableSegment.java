@@ -1,5 +1,6 @@
 package io.starling.node.eviction;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.cleanup.RemovalWriter;
@@ -28,6 +29,14 @@ public interface EvictableSegment {
 
   /** Asks the primary to evict so many bytes from the segments of which this node is a member. */
   void requestEviction(long bytes);
+
+  /**
+   * Tells the primary of accesses that it has not seen. The message may be lost.
+   *
+   * @param reads the placement hashes of keys, eight bytes each
+   * @param sketchPart of this node's time as the primary; may be empty
+   */
+  void reportUse(ByteString reads, ByteString sketchPart);
 
   /** Ends the replica's quiescence. Call it before a write. */
   void wake();

@@ -1,5 +1,6 @@
 package io.starling.node.eviction;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.ScanCost;
 import io.starling.node.cleanup.Removal;
 import io.starling.node.cleanup.RemovalWriter;
@@ -103,9 +104,9 @@ public final class Eviction {
   }
 
   /** Notes which keys a command used, and how much it wrote. */
-  public void used(CommandView view, long nowNanos) {
+  public void used(int segment, CommandView view, long nowNanos) {
     if (use.isWatching() && view.context().touches()) {
-      use.used(view, nowNanos);
+      use.used(segment, view, nowNanos);
     }
     if (!evicts()) {
       return;
@@ -121,11 +122,24 @@ public final class Eviction {
    * The same, under a policy that evicts, for a command that used one key and made no {@linkplain
    * #isLargeWrite large write}.
    */
-  public void used(long keyHash, long writtenBytes, boolean touches, long nowNanos) {
+  public void used(int segment, long keyHash, long writtenBytes, boolean touches, long nowNanos) {
     if (use.isWatching() && touches) {
-      use.used(keyHash, nowNanos);
+      use.used(segment, keyHash, nowNanos);
     }
     written(evicts() ? writtenBytes : 0);
+  }
+
+  /** Notes the keys of a read that this node has answered without the primary. */
+  public void readAside(int segment, CommandView view, long nowNanos) {
+    if (view.context().touches()) {
+      use.readAside(segment, view, nowNanos);
+    }
+  }
+
+  /** Takes what another node has {@linkplain EvictableSegment#reportUse reported}. */
+  public void useReported(int segment, ByteString reads, ByteString sketchPart, long nowNanos) {
+    use.reported(
+        segment, reads.asReadOnlyByteBuffer(), sketchPart.asReadOnlyByteBuffer(), nowNanos);
   }
 
   /** Whether {@link #used} does anything. */
@@ -147,8 +161,8 @@ public final class Eviction {
   }
 
   /** The accesses to a key. If the policy does not track them, that begins now. */
-  public KeyActivity activityOf(Key stored, long nowNanos) {
-    return use.activityOf(stored, nowNanos);
+  public KeyActivity activityOf(int segment, Key stored, long nowNanos) {
+    return use.activityOf(segment, stored, nowNanos);
   }
 
   /** Evicts for a command that may need memory, and tells whether it must wait for more. */
@@ -225,7 +239,7 @@ public final class Eviction {
     segments = all;
     budget = BUDGET;
     backupIsFarOver = false;
-    use.watch(quota.policy(), quota.entriesExpected(), nowNanos);
+    use.tick(segments, quota, nowNanos);
     watchProgress(nowNanos);
     evictedSinceTick = 0;
     if (!evicts()) {

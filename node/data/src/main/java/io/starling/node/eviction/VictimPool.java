@@ -9,6 +9,7 @@ import io.starling.node.cleanup.Removal;
 import io.starling.node.cleanup.RemovalWriter;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.eviction.AccessSketch;
 import io.starling.storage.eviction.EvictionPolicy;
 import io.starling.storage.eviction.VictimChooser.Candidate;
 import java.util.ArrayDeque;
@@ -112,7 +113,7 @@ final class VictimPool {
       EntryHeader header = writer.copy().header(victim.key());
       if (victim.header().equals(header)
           && !writer.isQueued(victim.key())
-          && !use.isUsedSince(victim.key(), sampledAtNanos, nowNanos)) {
+          && !use.isUsedSince(victim, sampledAtNanos, nowNanos)) {
         removal.add(
             victim.key(),
             victim.header(),
@@ -148,11 +149,12 @@ final class VictimPool {
         return;
       }
       cost += ScanCost.SLICE;
+      AccessSketch sketch = use.sketchOf(writer.segment(), sampledAtNanos);
       LeafVisitor visitor =
           (leaf, key, header, value) -> {
             cost += ScanCost.ofVisit(key);
             if ((onlyExpiring ? header.expires() : header.isHead()) && isFree(key, writer)) {
-              found.add(new Victim(segment, new Candidate(key, header)));
+              found.add(new Victim(segment, new Candidate(key, header, sketch)));
             }
           };
       copy.scanForExpiry(from, visitor);

@@ -198,6 +198,11 @@ public final class AdmissionQueue {
     }
 
     @Override
+    public void took(long nanos) {
+      receiver.took(nanos);
+    }
+
+    @Override
     public long position() {
       return receiver.position();
     }

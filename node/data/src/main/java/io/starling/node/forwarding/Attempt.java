@@ -206,6 +206,13 @@ final class Attempt implements ReplyReceiver {
   }
 
   @Override
+  public void took(long nanos) {
+    if (!answered) {
+      receiver.took(nanos);
+    }
+  }
+
+  @Override
   public void evaluated() {
     receiver.evaluated();
   }

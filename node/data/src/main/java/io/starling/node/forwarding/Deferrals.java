@@ -66,7 +66,7 @@ final class Deferrals {
     if (attempt.followsLoss()) {
       end.accept(FailedWrites.REFUSAL);
     } else {
-      host.runLarge(attempt.request(), end);
+      host.runLarge(attempt.request(), attempt.timing(end));
     }
     return true;
   }

@@ -14,7 +14,6 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The rest of the event loop, as the {@link RequestDispatcher} needs it. */
@@ -50,7 +49,17 @@ public interface DispatcherHost {
   Duration lockTimeout();
 
   /** Runs an outgrown request on a worker. The reply comes in this loop. */
-  void runLarge(SegmentRequest request, Consumer<Reply> reply);
+  void runLarge(SegmentRequest request, ReplyReceiver reply);
+
+  /** See {@link io.starling.node.command.CommandServices#evaluationNanos}. */
+  default long evaluationNanos() {
+    return 0;
+  }
+
+  /** Whether the feature level lets it tell other nodes how long their requests took. */
+  default boolean reportsTimes() {
+    return false;
+  }
 
   /** The primary of a segment, as far as this node knows; null if it knows nothing of it. */
   @Nullable NodeId primaryOf(int segment);

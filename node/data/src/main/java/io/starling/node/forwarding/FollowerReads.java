@@ -55,9 +55,18 @@ final class FollowerReads {
   private boolean answers(Attempt attempt, Now now) {
     Reply reply = host.readByLease(attempt.request(), now);
     if (reply != null) {
-      attempt.receive(reply);
+      answer(attempt, reply);
     }
     return reply != null;
+  }
+
+  /** The copy here has just evaluated it. */
+  private void answer(Attempt attempt, Reply reply) {
+    long nanos = host.evaluationNanos();
+    if (nanos > 0 && !(reply instanceof Reply.Failure)) {
+      attempt.took(nanos);
+    }
+    attempt.receive(reply);
   }
 
   /** The node that should try a read of this node's own client first; null for the primary. */
@@ -102,7 +111,7 @@ final class FollowerReads {
           @Override
           public void receive(Reply reply) {
             waiting--;
-            attempt.receive(reply);
+            answer(attempt, reply);
           }
 
           @Override

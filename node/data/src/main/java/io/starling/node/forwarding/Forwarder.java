@@ -22,6 +22,11 @@ record Forwarder(Refusals refusals, NodeId node, long id, SegmentRequest request
     refusals.answer(node, id, request, reply);
   }
 
+  @Override
+  public void took(long nanos) {
+    refusals.took(node, id, nanos);
+  }
+
   /** Only for a client's own commands: what follows an internal one may rely on its commit. */
   @Override
   public @Nullable EarlyReceiver early() {

@@ -179,6 +179,14 @@ final class Forwards {
     return byId.get(id);
   }
 
+  /** Passes on the time that a request has taken at its primary. */
+  void took(long id, long nanos) {
+    Forwarded found = find(id);
+    if (found != null) {
+      found.attempt().took(nanos);
+    }
+  }
+
   private boolean isWaiting(Sent sent, long id) {
     return ((sent.requests().waiting() >>> runs.indexOf(sent, id)) & 1) != 0;
   }

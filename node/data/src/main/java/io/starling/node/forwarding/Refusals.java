@@ -5,6 +5,7 @@ import io.starling.node.replication.protocol.SegmentPause;
 import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
+import io.starling.node.routing.ForwardMessage.Took;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
 
@@ -42,6 +43,13 @@ final class Refusals {
 
   AnswerSender answers() {
     return answers;
+  }
+
+  /** Tells the client's node of an evaluation that was long enough to be worth a message. */
+  void took(NodeId from, long id, long nanos) {
+    if (nanos >= Took.NANOS_MIN && host.reportsTimes()) {
+      boolean _ = host.send(from, new Took(id, nanos));
+    }
   }
 
   /** After a lost write, the sender must decide anew about what it had sent behind it. */

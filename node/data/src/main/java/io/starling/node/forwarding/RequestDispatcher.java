@@ -16,6 +16,7 @@ import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
+import io.starling.node.routing.ForwardMessage.Took;
 import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
@@ -348,7 +349,7 @@ public final class RequestDispatcher {
       }
       case NotServedHere refused -> refused(found.attempt(), found.to(), now);
       case ReadElsewhere elsewhere -> startFollowerRead(found.attempt(), elsewhere.node(), now);
-      case Forward strayed -> {}
+      case Forward _, Took _ -> {}
       case EarlyAnswer early -> throw new IllegalArgumentException("unchecked: " + early);
       case AnswerPart last -> {
         found.attempt().gather(last.items());

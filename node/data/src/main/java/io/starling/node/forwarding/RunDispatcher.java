@@ -12,6 +12,7 @@ import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
+import io.starling.node.routing.ForwardMessage.Took;
 import io.starling.node.routing.ForwardedRun;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.RequestRun;
@@ -84,6 +85,11 @@ public final class RunDispatcher {
    * of these.
    */
   public void answered(ForwardMessage message, Now now) {
+    if (message instanceof Took(long id, long nanos)) {
+      endAnswers();
+      dispatcher.forwarded().took(id, nanos);
+      return;
+    }
     if (message instanceof EarlyAnswer early) {
       endAnswers();
       // An earlier write might still end as unknown, and no later one may then have succeeded.

@@ -47,17 +47,21 @@ public final class EvaluationTimer {
     return account != null && account.wants(command) ? cpuNanos.getAsLong() : 0;
   }
 
-  /** Books a request of at least {@link #UNITS_MIN}, with the result of {@link #begin}. */
-  public void end(int segment, @Nullable Command command, long units, long began) {
+  /**
+   * Books a request of at least {@link #UNITS_MIN}, with the result of {@link #begin}. Returns its
+   * time.
+   */
+  public long end(int segment, @Nullable Command command, long units, long began) {
     Account account = accounts[segment];
     if (account == null) {
       account = new Account();
       accounts[segment] = account;
     }
-    account.book(units, began);
+    long nanos = account.book(units, began);
     if (account.isSampleDue()) {
       account.want(command);
     }
+    return nanos;
   }
 
   /** Like {@link #begin}, for a coordinator's evaluation of a transaction. */
@@ -65,9 +69,11 @@ public final class EvaluationTimer {
     return coordination.isSampleDue() ? cpuNanos.getAsLong() : 0;
   }
 
-  /** Books a coordinator's evaluation to its segments in equal parts. */
-  public void endCoordination(List<Integer> segments, long units, long began) {
-    bookCoordination(segments, coordination.book(Math.max(UNITS_MIN, units), began));
+  /** Books a coordinator's evaluation to its segments in equal parts. Returns its time. */
+  public long endCoordination(List<Integer> segments, long units, long began) {
+    long nanos = coordination.book(Math.max(UNITS_MIN, units), began);
+    bookCoordination(segments, nanos);
+    return nanos;
   }
 
   /** The same for a time that was measured elsewhere. */

@@ -13,8 +13,6 @@ public final class LoopQuota {
   /** How far a primary goes beyond the limit while it makes room. */
   private static final int EVICTING_MARGIN_DIVISOR = 32;
 
-  private static final long ENTRY_BYTES_TYPICAL = 256;
-
   private final NodeQuota node;
   private final int loop;
   private long usedBytes;
@@ -120,10 +118,5 @@ public final class LoopQuota {
   /** Whether less than the reserve is free on the disk. */
   public boolean isDiskShort() {
     return node.isDiskShort();
-  }
-
-  /** About how many entries of this loop fit the limit; at least 1. */
-  public long entriesExpected() {
-    return 1 + node.limit().bytes() / ENTRY_BYTES_TYPICAL / node.loopCount();
   }
 }

@@ -154,6 +154,7 @@ final class CommandExecution {
       return Outcome.DAMAGED;
     }
 
+    ServedCommands.reportTime(view, receiver);
     if (wait != null && wait.endEvaluation()) {
       locks.queue().add(wait);
       return Outcome.TAKEN;
@@ -167,7 +168,7 @@ final class CommandExecution {
     if (!request.isMonitoring()) {
       context.keyspace().countLookups(view);
     }
-    context.eviction().used(view, context.nanos());
+    context.eviction().used(replica.segment(), view, context.nanos());
     boolean changed = view.hasChanges();
     Reply noRoom = changed ? space.scriptRefusal(request, view) : null;
     if (noRoom != null) {

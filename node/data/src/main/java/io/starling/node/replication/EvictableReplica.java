@@ -1,11 +1,14 @@
 package io.starling.node.replication;
 
+import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.cleanup.RemovalWriter;
 import io.starling.node.eviction.EvictableSegment;
 import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.KeysUsed;
 import io.starling.node.replication.protocol.ReplicaOutput;
+import io.starling.storage.id.FeatureLevel;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,14 @@ final class EvictableReplica implements EvictableSegment {
   public void requestEviction(long bytes) {
     Configuration known = state.configuration();
     output.send(known.primary(), new EvictionWanted(known.segment(), known.epoch(), bytes));
+  }
+
+  @Override
+  public void reportUse(ByteString reads, ByteString sketchPart) {
+    Configuration known = state.configuration();
+    if (known.featureLevel() >= FeatureLevel.RESTORABLE) {
+      output.send(known.primary(), new KeysUsed(known.segment(), known.epoch(), reads, sketchPart));
+    }
   }
 
   @Override

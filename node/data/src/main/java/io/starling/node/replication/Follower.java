@@ -23,6 +23,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.ReplicaMessage.KeysUsed;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.MemoryFull;
 import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
@@ -157,6 +158,7 @@ final class Follower implements Role {
       case MemoryFull strayed -> {}
       case CopySummary strayed -> {}
       case EvictionWanted strayed -> {}
+      case KeysUsed strayed -> {}
       case BarrierReached strayed -> {}
       case ReplicaMessage.ConfigurationWanted answered -> {}
     }

@@ -17,6 +17,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.ReplicaMessage.KeysUsed;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
 import io.starling.node.replication.protocol.ReplicaMessage.MemoryFull;
@@ -78,6 +79,8 @@ final class FollowerMessages {
       handover.reported(from, report);
     } else if (message instanceof VersionsWanted wanted) {
       confirmations.wanted(from, wanted, follower != null && follower.isInSync());
+    } else if (message instanceof KeysUsed(int segment, _, var reads, var sketchPart)) {
+      context.eviction().useReported(segment, reads, sketchPart, context.nanos());
     }
     if (follower == null) {
       return;
@@ -123,6 +126,7 @@ final class FollowerMessages {
       case EntryWanted ignored -> {}
       case PresenceWanted ignored -> {}
       case VersionsWanted confirmed -> {}
+      case KeysUsed noted -> {}
       case VersionsReply ignored -> {}
       case Stage ignored -> {}
       case NowOpen ignored -> {}

@@ -146,7 +146,7 @@ final class FollowerReadValidator {
     if (view.hasChanges()) {
       return null;
     }
-    context.eviction().used(view, context.nanos());
+    context.eviction().used(replica.segment(), view, context.nanos());
     return versions;
   }
 

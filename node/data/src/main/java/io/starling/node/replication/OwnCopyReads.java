@@ -29,6 +29,8 @@ final class OwnCopyReads {
     }
     ServedCommands.count(replica.demand(), request, reply, /* mayWrite= */ false);
     context.keyspace().countLookups(view);
+    context.eviction().readAside(replica.segment(), view, context.nanos());
+    ServedCommands.reportTime(view, receiver);
     receiver.receive(reply);
     return true;
   }

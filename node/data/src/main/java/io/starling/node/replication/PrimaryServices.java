@@ -17,7 +17,6 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.keyspace.StoredKeys;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,6 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
   private final WriteQueue queue;
   private final SegmentLocks locks;
   private final SpaceAdmission space;
-  private final long startedNanos;
   private final KeyObservers observers;
 
   PrimaryServices(
@@ -43,7 +41,6 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
     this.queue = queue;
     this.locks = locks;
     this.space = space;
-    this.startedNanos = context.nanos();
     this.observers = new KeyObservers(this, replica.segment(), replica.configuration().epoch());
   }
 
@@ -63,10 +60,7 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
 
   @Override
   public KeyActivity activityOf(Key stored) {
-    KeyActivity seen = context.eviction().activityOf(stored, context.nanos());
-    // This loop knows nothing of the accesses under an earlier primary.
-    long ledMillis = Duration.ofNanos(context.nanos() - startedNanos).toMillis();
-    return new KeyActivity(Math.min(seen.idleMillis(), ledMillis), seen.frequency());
+    return context.eviction().activityOf(replica.segment(), stored, context.nanos());
   }
 
   @Override

@@ -7,8 +7,10 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.transaction.TransactionRequests;
+import io.starling.node.keyspace.CommandView;
 import io.starling.node.load.DemandMeter;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.Iterator;
 import java.util.List;
 
@@ -29,6 +31,14 @@ final class ServedCommands {
       demand.served(WaitRequest.commandOf(request.arguments()), reply, mayWrite);
     } else if (!request.isMonitoring()) {
       demand.served(request.arguments(), reply, mayWrite);
+    }
+  }
+
+  /** Tells the receiver of the request that a view has just evaluated how long that took. */
+  static void reportTime(CommandView view, ReplyReceiver receiver) {
+    long nanos = view.services().evaluationNanos();
+    if (nanos > 0) {
+      receiver.took(nanos);
     }
   }
 

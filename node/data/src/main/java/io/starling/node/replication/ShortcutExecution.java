@@ -146,6 +146,7 @@ final class ShortcutExecution {
     }
     if (eviction.observesUse()) {
       eviction.used(
+          replica.segment(),
           key.stored().keyHash,
           key.changedBytes(),
           run.origin().context().touches(),

@@ -34,6 +34,12 @@ public sealed interface ForwardMessage {
    */
   record EarlyAnswer(long id, Reply reply, int segment, Version write) implements ForwardMessage {}
 
+  /** The CPU time of an evaluation, ahead of its answer. From feature level 5. */
+  record Took(long id, long nanos) implements ForwardMessage {
+    /** The message costs about a tenth of this. */
+    public static final long NANOS_MIN = 50_000;
+  }
+
   /**
    * Some items of an answer that is too large for one message, in order.
    *

@@ -102,6 +102,11 @@ final class OrderedRequest extends Unfinished implements ReplyReceiver {
   }
 
   @Override
+  public void took(long nanos) {
+    receiver.took(nanos);
+  }
+
+  @Override
   public long connection() {
     return receiver.connection();
   }

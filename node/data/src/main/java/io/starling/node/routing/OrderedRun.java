@@ -137,6 +137,11 @@ final class OrderedRun extends Unfinished implements RunReceiver {
   }
 
   @Override
+  public void took(int index, long nanos) {
+    receiver.took(index, nanos);
+  }
+
+  @Override
   public long connection() {
     return receiver.connection();
   }

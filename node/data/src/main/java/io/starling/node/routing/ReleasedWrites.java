@@ -77,6 +77,11 @@ final class ReleasedWrites implements RunReceiver {
   }
 
   @Override
+  public void took(int index, long nanos) {
+    entries.get(index).took(nanos);
+  }
+
+  @Override
   public long connection() {
     return entries.getFirst().connection();
   }

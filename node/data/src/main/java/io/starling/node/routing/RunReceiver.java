@@ -12,6 +12,9 @@ public interface RunReceiver {
   /** See {@link ReplyReceiver#evaluated}. */
   default void evaluated(int index) {}
 
+  /** See {@link ReplyReceiver#took}. */
+  default void took(int index, long nanos) {}
+
   /** See {@link ReplyReceiver#connection}. */
   default long connection() {
     return SegmentRequest.UNORDERED;
@@ -38,6 +41,11 @@ public interface RunReceiver {
     public void receive(Reply reply) {
       run.setReply(index, reply);
       all.receive(1L << index);
+    }
+
+    @Override
+    public void took(long nanos) {
+      all.took(index, nanos);
     }
 
     @Override

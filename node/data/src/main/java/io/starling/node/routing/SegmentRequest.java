@@ -72,6 +72,7 @@ public record SegmentRequest(
   public Reply evaluate(SegmentView view) {
     view.setContext(context);
     if (view.enterSegment(segment) > context.layoutVersion() && !takesAnyLayout()) {
+      view.services().evaluated(segment, command, 0, 0);
       return Misrouted.STALE;
     }
 

@@ -51,6 +51,19 @@ public interface SegmentRouter {
     void receiveIfHeld(Reply reply, Version write);
   }
 
+  /** See {@link ReplyReceiver#timing}. */
+  record Timing(ReplyReceiver client, Consumer<Reply> handler) implements ReplyReceiver {
+    @Override
+    public void receive(Reply reply) {
+      handler.accept(reply);
+    }
+
+    @Override
+    public void took(long nanos) {
+      client.took(nanos);
+    }
+  }
+
   /** Receives the one reply to a request. */
   @FunctionalInterface
   interface ReplyReceiver {
@@ -72,6 +85,17 @@ public interface SegmentRouter {
      * reply, so later writes cannot change it. A receiver need not pass this on.
      */
     default void evaluated() {}
+
+    /**
+     * Evaluating the request, or a part of it, has taken so much CPU time. It comes before the
+     * reply, in the same thread, and not for requests that are too cheap to be timed.
+     */
+    default void took(long nanos) {}
+
+    /** Gives the reply to a handler, and only the times to this receiver. */
+    default ReplyReceiver timing(Consumer<Reply> handler) {
+      return new Timing(this, handler);
+    }
 
     /** Null unless the reply may be sent ahead. A receiver need not pass this on. */
     default @Nullable EarlyReceiver early() {

@@ -61,22 +61,27 @@ public final class FrequentItems<T> {
    * @param hash well mixed: items with the same are taken for one
    */
   public void add(long hash, T item) {
+    add(hash, item, 1);
+  }
+
+  /** Takes a sample that counts as so many. */
+  public void add(long hash, T item, double weight) {
     int first = (int) (hash >>> (Long.SIZE - ROW_BITS)) * ROW;
     Place<T> least = places.get(first);
     for (int i = first; i < first + ROW; i++) {
       Place<T> place = places.get(i);
       if (place.hash == hash && place.recent > 0) {
-        place.recent++;
+        place.recent += weight;
         return;
       }
       least = place.recent < least.recent ? place : least;
     }
-    if (least.recent >= 1) {
-      least.recent--;
+    if (least.recent >= weight) {
+      least.recent -= weight;
     } else {
       least.hash = hash;
       least.item = item;
-      least.recent = 1;
+      least.recent = weight;
       least.usual = 0;
     }
   }

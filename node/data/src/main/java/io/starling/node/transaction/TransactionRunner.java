@@ -2,8 +2,10 @@ package io.starling.node.transaction;
 
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Runs requests atomically across segments. Never blocks. */
 public interface TransactionRunner {
@@ -14,6 +16,24 @@ public interface TransactionRunner {
      * @param segments those of its keys, in the order of their first use
      */
     void finished(Reply reply, List<Integer> segments);
+
+    /** See {@link ReplyReceiver#took}. */
+    default void took(long nanos) {}
+
+    /** Adds the passing on of times to a listener. */
+    static Listener timing(LongConsumer times, Listener listener) {
+      return new Listener() {
+        @Override
+        public void finished(Reply reply, List<Integer> segments) {
+          listener.finished(reply, segments);
+        }
+
+        @Override
+        public void took(long nanos) {
+          times.accept(nanos);
+        }
+      };
+    }
   }
 
   /** A read that may be run several times, one after another. */

@@ -2,7 +2,6 @@ package io.starling.node.forwarding;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Evaluation.NotServed;
 import io.starling.node.replication.protocol.Evaluation.Reason;
@@ -20,7 +19,6 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The rest of the loop, as a test wants it. */
@@ -46,7 +44,7 @@ final class FakeDispatcherContext implements DispatcherHost {
   int turnedAway;
   int againSoon;
   long nanos;
-  final List<Consumer<Reply>> large = new ArrayList<>();
+  final List<ReplyReceiver> large = new ArrayList<>();
 
   /** Commands that nobody serves just now. */
   String refused = "";
@@ -149,7 +147,7 @@ final class FakeDispatcherContext implements DispatcherHost {
   }
 
   @Override
-  public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+  public void runLarge(SegmentRequest request, ReplyReceiver reply) {
     large.add(reply);
   }
 

@@ -33,7 +33,6 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -308,7 +307,7 @@ class PipelineSimulationTest {
     }
 
     @Override
-    public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+    public void runLarge(SegmentRequest request, ReplyReceiver reply) {
       throw new AssertionError("no request is outgrown");
     }
 

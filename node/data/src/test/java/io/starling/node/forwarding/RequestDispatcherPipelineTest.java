@@ -102,7 +102,7 @@ class RequestDispatcherPipelineTest {
     }
     assertEquals(List.of(2, 1), List.of(context.sent.size(), context.large.size()));
 
-    context.large.getFirst().accept(Reply.OK);
+    context.large.getFirst().receive(Reply.OK);
     dispatcher.tryAgain(now());
     assertEquals(List.of(List.of("answered"), List.of()), List.of(first, second));
     assertEquals(List.of("LLEN", true), List.of(sentCommand(2), context.forward(2).resumes()));

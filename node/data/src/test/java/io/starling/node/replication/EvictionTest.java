@@ -20,11 +20,14 @@ import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.ReplicaEvent.Damaged;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Levels;
+import io.starling.node.routing.Levels.ReadLevel;
+import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.eviction.EvictionPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class EvictionTest {
   private static final int SEGMENTS = 4;
+  private static final int HOT_KEYS = 100;
   private static final long LIMIT = 200_000;
   private static final String VALUE = "v".repeat(136);
 
@@ -209,6 +213,83 @@ class EvictionTest {
       group.ticks(i % 20 == 0 ? 1 : 0);
     }
     assertTrue(other.copy(1).usedBytes() > LIMIT / 3, () -> other.copy(1).keyCount() + " keys");
+  }
+
+  @Test
+  void trackingGrowsWithTheKeysIfThePolicyCameBeforeTheLimit() {
+    setLimit(0);
+    fillWithHotKeys(primary, 8_000, () -> {});
+    setLimit(primary.quota.usedBytes());
+
+    assertHotKeysStay(primary, () -> readHotKeys(primary, Levels.DEFAULT));
+  }
+
+  @Test
+  void keysThatOnlyABackupReadsStay() {
+    setLimit(LIMIT);
+    Levels one = new Levels(WriteLevel.QUORUM, ReadLevel.ONE);
+    fillWithHotKeys(primary, 400, () -> {});
+
+    assertHotKeysStay(primary, () -> readHotKeys(group.nodes.getLast(), one));
+  }
+
+  @Test
+  void aNewPrimaryKnowsWhichKeysWereUsed() {
+    setLimit(0);
+    fillWithHotKeys(primary, 8_000, () -> readHotKeys(primary, Levels.DEFAULT));
+    TestNode other = leadSegmentOneElsewhere();
+    group.ticks(10);
+
+    setLimit(other.quota.usedBytes() / 2);
+    group.ticks(200);
+
+    assertTrue(other.copy(1).keyCount() < 4_500);
+    assertMostHotKeysExist(other);
+  }
+
+  private void setLimit(long bytes) {
+    MemoryLimit limit = new MemoryLimit(bytes, EvictionPolicy.ALLKEYS_LRU);
+    group.nodes.forEach(node -> node.quota.changeLimit(was -> limit));
+    group.tick();
+  }
+
+  private void fillWithHotKeys(TestNode node, int coldKeys, Runnable afterwards) {
+    for (int i = 0; i < HOT_KEYS + coldKeys; i++) {
+      set(node, 1, (i < HOT_KEYS ? "hot-" : "cold-") + i, VALUE);
+      group.ticks(i % 100 == 0 ? 1 : 0);
+    }
+    group.ticks(30);
+    afterwards.run();
+  }
+
+  private void readHotKeys(TestNode node, Levels levels) {
+    for (int i = 0; i < HOT_KEYS; i++) {
+      List<byte[]> get = List.of("GET".getBytes(UTF_8), ("hot-" + i).getBytes(UTF_8));
+      assertInstanceOf(
+          Evaluation.Taken.class,
+          node.shard.submit(new SegmentRequest(1, get, levels), reply -> {}, group.now()));
+    }
+  }
+
+  /** Replaces the cold keys twice over. */
+  private void assertHotKeysStay(TestNode node, Runnable readHotKeys) {
+    long perRound = node.copy(1).keyCount() / 10;
+    for (int round = 0; round < 20; round++) {
+      readHotKeys.run();
+      group.ticks(25);
+      for (int i = 0; i < perRound; i++) {
+        set(node, 1, "once-" + round + "-" + i, VALUE);
+      }
+    }
+    assertMostHotKeysExist(node);
+  }
+
+  private static void assertMostHotKeysExist(TestNode node) {
+    long left =
+        IntStream.range(0, HOT_KEYS)
+            .filter(i -> node.call(1, "EXISTS", "hot-" + i).equals(Reply.number(1)))
+            .count();
+    assertTrue(left >= 0.9 * HOT_KEYS, left + " are left");
   }
 
   private TestNode leadSegmentOneElsewhere() {

@@ -136,6 +136,11 @@ public interface CommandServices {
   /** A request for one segment has done so many units of work in this loop. */
   default void evaluated(int segment, @Nullable Command command, long units, long began) {}
 
+  /** The CPU time of the latest evaluation, measured or estimated; 0 if it was cheap. */
+  default long evaluationNanos() {
+    return 0;
+  }
+
   /** Like {@link #evaluating}, for the coordinator of a transaction across segments. */
   default long coordinating() {
     return 0;

@@ -198,10 +198,12 @@ public final class RequestDecoder {
   }
 
   private long outstandingBytes() {
+    // Read once, since CLIENT LIST asks from other threads.
+    byte[] received = partial;
     if (announcedLength == NO_LENGTH) {
       return 0;
     }
-    return (long) announcedLength - (partial == null ? 0 : partial.length);
+    return (long) announcedLength - (received == null ? 0 : received.length);
   }
 
   private List<byte[]> complete() {

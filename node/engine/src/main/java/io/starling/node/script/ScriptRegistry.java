@@ -9,10 +9,12 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.Digest;
 import io.starling.node.command.reply.Reply;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScriptRegistry {
   /** A catalog entry with a new random value after each SCRIPT FLUSH. */
-  private static final String GENERATION = "generation";
+  static final String GENERATION = "generation";
 
   private static final long RECENT_BYTES_MAX = 16 << 20;
   private static final int USES_PER_ATTEMPT = 4096;
@@ -43,12 +45,19 @@ public final class ScriptRegistry {
   private final Catalog catalog;
   private final RandomGenerator random;
   private final BoundedCache<Recent> recent = new BoundedCache<>(RECENT_BYTES_MAX);
+  private final ScriptUses uses;
   private byte @Nullable [] generation;
+  private long flushes;
+  private final AtomicLong dropped = new AtomicLong();
 
-  ScriptRegistry(Catalog catalog, RandomGenerator random) {
+  /** Belongs to the catalog's listener. */
+  private Map<String, byte[]> latest = Collections.emptyMap();
+
+  ScriptRegistry(Catalog catalog, BooleanSupplier tracksUse, RandomGenerator random) {
+    this.uses = new ScriptUses(catalog, tracksUse);
     this.catalog = catalog;
     this.random = random;
-    catalog.watch(this::forgetIfFlushed);
+    catalog.watch(this::changed);
   }
 
   /**
@@ -79,8 +88,9 @@ public final class ScriptRegistry {
     return script == null ? stored(digest) : script.source;
   }
 
-  /** The source for an EVALSHA whose primary may lack it; otherwise null. */
+  /** Notes an EVALSHA. Returns the source if its primary may lack it; otherwise null. */
   public byte @Nullable [] sourceToSend(String digest) {
+    uses.used(digest);
     Recent script = recent(digest);
     if (script == null || (script.shared && stored(digest) != null)) {
       return null;
@@ -96,15 +106,31 @@ public final class ScriptRegistry {
 
   /** Stores a source that compiles. */
   public CompletableFuture<Reply> load(String digest, byte[] source) {
-    return catalog.put(Section.SCRIPTS, digest, source);
+    return catalog.update(snapshot -> uses.load(snapshot, digest, source, /* hasRun= */ false));
   }
 
   public CompletableFuture<Reply> flush() {
     return catalog.update(snapshot ->
         List.of(
             new CatalogChange.Clear(Section.SCRIPTS),
+            new CatalogChange.Clear(Section.SCRIPT_USES),
             new CatalogChange.Put(
                 Section.SCRIPTS, GENERATION, Integers.format(random.nextLong()))));
+  }
+
+  /** Whether a script is stored, and not among the next to give way. */
+  public boolean willStay(String digest) {
+    return stored(digest) != null && uses.hasRunLately(catalog.snapshot(), digest);
+  }
+
+  /** Changes with each SCRIPT FLUSH. */
+  public synchronized long flushes() {
+    return flushes;
+  }
+
+  /** The loaded scripts that have given way to others since this node started. */
+  public long dropped() {
+    return dropped.get();
   }
 
   public synchronized long count() {
@@ -128,19 +154,30 @@ public final class ScriptRegistry {
     if (!fits || recent(digest) == null) {
       throw new RefusedException("the script does not fit or was flushed");
     }
-    return List.of(new CatalogChange.Put(Section.SCRIPTS, digest, source));
+    return uses.load(snapshot, digest, source, /* hasRun= */ true);
   }
 
   private synchronized @Nullable Recent recent(String digest) {
     return recent.get(digest);
   }
 
-  private synchronized void forgetIfFlushed(CatalogSnapshot snapshot) {
-    byte[] current = snapshot.get(Section.SCRIPTS, GENERATION);
-    if (!Arrays.equals(current, generation)) {
+  /** Counts outside the lock, which event loops take. */
+  private void changed(CatalogSnapshot snapshot) {
+    Map<String, byte[]> now = snapshot.section(Section.SCRIPTS);
+    if (!forgetIfFlushed(now.get(GENERATION))) {
+      dropped.addAndGet(latest.keySet().stream().filter(it -> !now.containsKey(it)).count());
+    }
+    latest = now;
+  }
+
+  private synchronized boolean forgetIfFlushed(byte @Nullable [] current) {
+    boolean flushed = !Arrays.equals(current, generation);
+    if (flushed) {
       generation = current;
+      flushes++;
       recent.clear();
     }
+    return flushed;
   }
 
   /** The scripts that all nodes know. */

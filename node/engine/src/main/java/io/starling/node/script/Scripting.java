@@ -2,7 +2,9 @@ package io.starling.node.script;
 
 import io.starling.node.catalog.Catalog;
 import io.starling.node.command.engine.ScriptEngine;
+import io.starling.storage.id.FeatureLevel;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -14,9 +16,16 @@ public final class Scripting {
   @SuppressWarnings("ThreadLocalUsage") // The threads belong to this node, and end with it.
   private final ThreadLocal<ProgramCache> programs;
 
-  /** Takes over the generator, and creates an engine for each thread that needs one. */
+  /** For a node at the latest feature level. */
   public Scripting(Catalog catalog, Supplier<ScriptEngine> engines, RandomGenerator random) {
-    scripts = new ScriptRegistry(catalog, random);
+    this(catalog, () -> FeatureLevel.LATEST, engines, random);
+  }
+
+  /** Takes over the generator, and creates an engine for each thread that needs one. */
+  public Scripting(
+      Catalog catalog, IntSupplier level, Supplier<ScriptEngine> engines, RandomGenerator random) {
+    scripts =
+        new ScriptRegistry(catalog, () -> level.getAsInt() >= FeatureLevel.RESTORABLE, random);
     functions = new FunctionRegistry(catalog);
     programs = ThreadLocal.withInitial(() -> new ProgramCache(engines.get(), scripts, functions));
   }
@@ -38,6 +47,7 @@ public final class Scripting {
   public List<String> infoLines() {
     return List.of(
         "number_of_cached_scripts:" + scripts.count(),
+        "evicted_scripts:" + scripts.dropped(),
         "number_of_functions:" + functions.functionCount(),
         "number_of_libraries:" + functions.libraries().size());
   }

@@ -10,6 +10,7 @@ import io.starling.node.catalog.Catalog;
 import io.starling.node.catalog.CatalogChange;
 import io.starling.node.catalog.CatalogSnapshot;
 import io.starling.node.catalog.MemoryCatalog;
+import io.starling.node.catalog.Section;
 import io.starling.node.command.Words;
 import io.starling.node.command.reply.Reply;
 import java.util.ArrayList;
@@ -25,8 +26,9 @@ class ScriptRegistryTest implements Catalog {
 
   private final MemoryCatalog content = new MemoryCatalog();
   private final List<Runnable> confirmations = new ArrayList<>();
-  private final ScriptRegistry here = new ScriptRegistry(this, new SplittableRandom(1));
-  private final ScriptRegistry elsewhere = new ScriptRegistry(this, new SplittableRandom(2));
+  private final ScriptRegistry here = new ScriptRegistry(this, () -> true, new SplittableRandom(1));
+  private final ScriptRegistry elsewhere =
+      new ScriptRegistry(this, () -> true, new SplittableRandom(2));
 
   @Override
   public CatalogSnapshot snapshot() {
@@ -89,5 +91,69 @@ class ScriptRegistryTest implements Catalog {
       assertTrue(here.exists(used));
     }
     assertFalse(here.exists(unused));
+  }
+
+  private void load(ScriptRegistry node, String digest, int bytes) {
+    var reply = node.load(digest, new byte[bytes]);
+    confirmAll();
+    assertEquals(Reply.OK, reply.join());
+  }
+
+  private void run(ScriptRegistry node, String digest) {
+    assertTrue(node.exists(digest), digest);
+    node.sourceToSend(digest);
+    confirmAll();
+  }
+
+  private void confirmAll() {
+    while (!confirmations.isEmpty()) {
+      confirmations.removeFirst().run();
+    }
+  }
+
+  @Test
+  void scriptsThatNeverRanGiveWayBeforeOneThatRanLongAgo() {
+    load(here, "ran", 100);
+    run(elsewhere, "ran");
+    for (int i = 0; i < 1_000; i++) {
+      load(here, "generated" + i, 20_000);
+    }
+
+    assertTrue(here.exists("ran"));
+    assertFalse(here.exists("generated0"));
+    assertTrue(here.exists("generated998"));
+    assertEquals(1_001, here.count() + elsewhere.dropped());
+  }
+
+  @Test
+  void aScriptThatAnotherNodeKeepsRunningOutlastsThoseThatRanOnce() {
+    load(here, "abandoned", 100);
+    run(here, "abandoned");
+    load(here, "in use", 100);
+    for (int i = 0; i < 1_000; i++) {
+      load(here, "generated" + i, 20_000);
+      run(here, "generated" + Math.max(0, i - 3));
+      run(elsewhere, "in use");
+    }
+
+    assertFalse(here.exists("abandoned"));
+  }
+
+  @Test
+  void usesWriteNothingWhileNothingIsLoaded() {
+    load(here, "script", 100);
+    run(here, "script");
+
+    elsewhere.sourceToSend("script");
+    assertEquals(0, confirmations.size());
+  }
+
+  @Test
+  void belowTheFeatureLevelNothingIsMarked() {
+    ScriptRegistry old = new ScriptRegistry(this, () -> false, new SplittableRandom(3));
+    load(old, "script", 100);
+    run(old, "script");
+
+    assertEquals(0, snapshot().section(Section.SCRIPT_USES).size());
   }
 }

@@ -1,8 +1,11 @@
 package io.starling.node.actions;
 
 import io.starling.node.admin.AdminAction;
+import io.starling.node.admin.ExpenseReport;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
+import io.starling.node.client.stats.Expenses;
+import io.starling.node.client.stats.Expenses.Kind;
 import io.starling.node.load.HotKey;
 import io.starling.node.loop.NodeLoops;
 import io.starling.storage.id.NodeId;
@@ -12,8 +15,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** The {@code hotkeys} admin action: reports the most requested keys on this node. */
-record HotKeysAction(NodeId self, NodeLoops loops) implements AdminAction {
+/** The {@code hotkeys} admin action: reports the most requested keys, and what is expensive. */
+public record HotKeysAction(NodeId self, NodeLoops loops, Expenses expenses)
+    implements AdminAction {
   private static final int KEY_BYTES_MAX = 200;
 
   @Override
@@ -24,7 +28,15 @@ record HotKeysAction(NodeId self, NodeLoops loops) implements AdminAction {
             .sorted(Comparator.comparingDouble(HotKey::perSecond).reversed())
             .map(HotKeysAction::report)
             .toList();
-    return new Outcome.Done(new HotKeysReport(self.toHex(), keys).toJson());
+    ExpenseReport expensive =
+        new ExpenseReport(rank(Kind.COMMAND), rank(Kind.KEY), rank(Kind.CLIENT));
+    return new Outcome.Done(new HotKeysReport(self.toHex(), keys, expensive).toJson());
+  }
+
+  private List<ExpenseReport.Expense> rank(Kind kind) {
+    return ExpenseReport.rank(
+        expenses.by(kind).stream()
+            .map(each -> new ExpenseReport.Expense(text(each.name()), each.millisPerSecond())));
   }
 
   private static HotKeyReport report(HotKey key) {

@@ -15,7 +15,6 @@ import io.starling.node.control.LoadMonitor;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.history.HistoryPart;
 import io.starling.node.history.LoadHistoryStore;
-import io.starling.node.loop.NodeLoops;
 import io.starling.storage.id.NodeId;
 import java.util.Arrays;
 import java.util.Base64;
@@ -35,7 +34,6 @@ public final class LoadActions {
   private final LoadMonitor load;
   private final Announcements events;
   private final LoadHistoryStore book;
-  private final NodeLoops loops;
   private final IntSupplier segmentCount;
   private final ControlTurn turn;
 
@@ -43,14 +41,12 @@ public final class LoadActions {
       NodeId self,
       LoadMonitor load,
       Announcements events,
-      NodeLoops loops,
       IntSupplier segmentCount,
       ExecutorService control) {
     this.self = self;
     this.load = load;
     this.events = events;
     this.book = load.history();
-    this.loops = loops;
     this.segmentCount = segmentCount;
     this.turn = new ControlTurn(control);
   }
@@ -60,7 +56,6 @@ public final class LoadActions {
     TreeMap<String, AdminAction> actions = new TreeMap<>();
     actions.put("history", turn.of(this::tell));
     actions.put("history-import", turn.of(this::learn));
-    actions.put("hotkeys", new HotKeysAction(self, loops));
     return actions;
   }
 

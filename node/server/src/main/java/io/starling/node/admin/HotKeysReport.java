@@ -3,14 +3,17 @@ package io.starling.node.admin;
 import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that are used most at a node.
  *
  * @param node 32 hexadecimal digits
  * @param keys the hottest first
+ * @param expensive among the calls of its clients; null from release 0.4.0
  */
-public record HotKeysReport(String node, List<HotKeyReport> keys) {
+public record HotKeysReport(
+    String node, List<HotKeyReport> keys, @Nullable ExpenseReport expensive) {
 
   public HotKeysReport {
     keys = List.copyOf(keys);

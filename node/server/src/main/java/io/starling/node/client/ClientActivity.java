@@ -28,7 +28,7 @@ final class ClientActivity implements CommandRecorder.Client {
   ClientActivity(ClientPort port, ClientSocket socket, ClientLoop loop, Session session) {
     this.port = port;
     this.session = session;
-    this.address = KillFilter.address(socket.remoteAddress());
+    this.address = ClientFilter.address(socket.remoteAddress());
     this.metrics = loop.metrics;
     CommandStatistics statistics = port.statistics().commands();
     this.feed = statistics.monitors();

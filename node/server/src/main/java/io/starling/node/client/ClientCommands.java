@@ -2,18 +2,14 @@ package io.starling.node.client;
 
 import static io.starling.node.client.connection.Arguments.SYNTAX_ERROR;
 import static io.starling.node.client.connection.Arguments.error;
-import static io.starling.node.client.connection.Arguments.integer;
 import static io.starling.node.client.connection.Arguments.text;
 import static io.starling.node.client.connection.Arguments.word;
 import static io.starling.node.client.connection.ConnectionCommand.answering;
 
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
-import io.starling.node.client.connection.ReadTracking;
 import io.starling.node.client.connection.Session;
-import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.client.reply.ReplyMode;
-import io.starling.node.client.transaction.Transactions;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.level.NodeLevel;
@@ -22,20 +18,16 @@ import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.Ordering;
 import io.starling.storage.id.FeatureLevel;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** CLIENT and its subcommands. */
 final class ClientCommands {
   private static final int FIRST = 2;
-  static final List<String> TYPES = List.of("normal", "master", "replica", "slave", "pubsub");
 
   private ClientCommands() {}
 
@@ -45,9 +37,11 @@ final class ClientCommands {
     all.put("client|getname", answering(ClientCommands::getName));
     all.put("client|setname", answering(ClientCommands::setName));
     all.put("client|setinfo", answering(ClientCommands::setInfo));
-    all.put("client|info", answering((connection, arguments) -> Reply.Bulk.of(line(connection))));
-    all.put("client|list", answering(ClientCommands::list));
-    all.put("client|kill", answering(ClientCommands::kill));
+    all.put(
+        "client|info",
+        answering((connection, arguments) -> Reply.Bulk.of(ClientList.line(connection))));
+    all.put("client|list", ClientList::list);
+    all.put("client|kill", ClientList::kill);
     all.put("client|no-evict", answering(ClientCommands::accept));
     all.put(
         "client|no-touch",
@@ -111,110 +105,6 @@ final class ClientCommands {
     Optional<ReplyMode> mode = named(ReplyMode.values(), word(arguments.get(FIRST)));
     mode.ifPresent(connection::setReplyMode);
     return mode.isPresent() ? Reply.OK : SYNTAX_ERROR;
-  }
-
-  private static Reply list(Connection connection, List<byte[]> arguments) {
-    Predicate<Connection> wanted = any -> true;
-    if (arguments.size() > FIRST) {
-      String filter = word(arguments.get(FIRST));
-      if (filter.equals("type") && arguments.size() == FIRST + 2) {
-        String type = word(arguments.get(FIRST + 1));
-        if (!TYPES.contains(type)) {
-          return unknownType(arguments.get(FIRST + 1));
-        }
-        wanted = any -> type.equals(Subscriber.clientType(any));
-      } else if (filter.equals("id") && arguments.size() > FIRST + 1) {
-        List<Long> ids = new ArrayList<>();
-        for (byte[] id : arguments.subList(FIRST + 1, arguments.size())) {
-          OptionalLong number = integer(id);
-          if (number.isEmpty()) {
-            return error("Invalid client ID");
-          }
-          ids.add(number.getAsLong());
-        }
-        wanted = any -> ids.contains(any.id());
-      } else {
-        return SYNTAX_ERROR;
-      }
-    }
-    StringBuilder lines = new StringBuilder();
-    connection.all().stream().filter(wanted).forEach(any -> lines.append(line(any)));
-    return Reply.Bulk.of(lines.toString());
-  }
-
-  static Reply unknownType(byte[] type) {
-    return error("Unknown client type '" + CommandErrors.echo(type, 128) + "'");
-  }
-
-  static String line(Connection connection) {
-    Session session = connection.session();
-    long now = connection.nanoTime();
-    return "id=%d addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=%s db=%d "
-            .formatted(
-                connection.id(),
-                KillFilter.address(connection.remoteAddress()),
-                KillFilter.address(connection.localAddress()),
-                session.name(),
-                connection.clock().ageSeconds(now),
-                connection.clock().idleSeconds(now),
-                flags(connection),
-                session.context().database())
-        + Subscriber.clientFields(connection)
-        + " multi=%d watch=%d qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=%d obl=0 oll=%d omem=0 tot-mem=0"
-            .formatted(
-                session.queuedCount(),
-                Transactions.watchedKeys(connection),
-                session.queuedBytes(),
-                connection.waitingCount())
-        + " events=r cmd=%s user=%s redir=%d resp=%d lib-name=%s lib-ver=%s\n"
-            .formatted(
-                session.lastCommandName(),
-                session.context().user(),
-                session.trackingRedirect(),
-                session.version().number(),
-                session.libraryName(),
-                session.libraryVersion());
-  }
-
-  private static String flags(Connection connection) {
-    ReadTracking tracking = connection.session().tracking();
-    String flags =
-        (connection.isMonitor() ? "O" : "")
-            + (Subscriber.of(connection) != null ? "P" : "")
-            + (connection.session().transaction() != null ? "x" : "")
-            + (connection.session().isBlocked() ? "b" : "")
-            + (tracking == null ? "" : tracking.flags())
-            + (connection.session().context().touches() ? "" : "T");
-    return flags.isEmpty() ? "N" : flags;
-  }
-
-  private static Reply kill(Connection connection, List<byte[]> arguments) {
-    boolean byAddress = arguments.size() == FIRST + 1;
-    return switch (KillFilter.parse(arguments, connection)) {
-      case KillFilter.Refused refused -> refused.reply();
-      case KillFilter.Accepted accepted -> {
-        int killed = 0;
-        for (Connection other : connection.all()) {
-          if (accepted.matches().test(other)) {
-            killed++;
-            end(other, connection);
-          }
-        }
-        if (byAddress) {
-          yield killed == 0 ? error("No such client") : Reply.OK;
-        }
-        yield Reply.number(killed);
-      }
-    };
-  }
-
-  /** A client that kills itself still gets its answer. */
-  private static void end(Connection condemned, Connection caller) {
-    if (condemned.id() == caller.id()) {
-      caller.end();
-    } else {
-      condemned.kill("killed by CLIENT KILL");
-    }
   }
 
   /** {@code CLIENT LEVELS [WRITE quorum|one|all] [READ primary|one]}; without options: which. */

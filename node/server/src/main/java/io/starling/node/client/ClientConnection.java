@@ -462,6 +462,10 @@ public final class ClientConnection implements ReplyStream.Listener {
     return id;
   }
 
+  long inputBytes() {
+    return input.size() + Math.max(0, decoder.heldBytes());
+  }
+
   ConnectionClock clock() {
     return clock;
   }

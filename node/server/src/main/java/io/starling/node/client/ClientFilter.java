@@ -8,44 +8,67 @@ import static io.starling.node.client.connection.Arguments.word;
 
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.pubsub.Subscriber;
+import io.starling.node.command.CommandErrors;
 import io.starling.node.command.reply.Reply;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/**
- * Whom CLIENT KILL means: an address, or pairs of ID, ADDR, LADDR, TYPE, USER, MAXAGE and SKIPME.
- * By pairs the caller itself is spared unless it says {@code SKIPME no}.
- */
-sealed interface KillFilter {
+/** The connections that CLIENT KILL or CLIENT LIST means. */
+sealed interface ClientFilter {
+  List<String> TYPES = List.of("normal", "master", "replica", "slave", "pubsub");
+
   /** Understood. */
-  record Accepted(Predicate<Connection> matches) implements KillFilter {}
+  record Accepted(Predicate<Connection> matches) implements ClientFilter {}
 
   /** Not understood. */
-  record Refused(Reply reply) implements KillFilter {}
+  record Refused(Reply reply) implements ClientFilter {}
 
-  /** Reads the command. */
-  static KillFilter parse(List<byte[]> arguments, Connection caller) {
+  /** Pairs as for CLIENT KILL, or a list of ids. */
+  static ClientFilter ofList(List<byte[]> arguments, Connection caller) {
+    if (arguments.size() < 4 || !word(arguments.get(2)).equals("id")) {
+      return ofPairs(arguments, caller, /* skipsCaller= */ false);
+    }
+    Set<Long> ids = new TreeSet<>();
+    for (byte[] id : arguments.subList(3, arguments.size())) {
+      OptionalLong number = integer(id);
+      if (number.isEmpty()) {
+        return new Refused(error("Invalid client ID"));
+      }
+      ids.add(number.getAsLong());
+    }
+    return new Accepted(other -> ids.contains(other.id()));
+  }
+
+  /** An address, or pairs, which spare the caller unless it says {@code SKIPME no}. */
+  static ClientFilter ofKill(List<byte[]> arguments, Connection caller) {
     if (arguments.size() == 3) {
       String address = text(arguments.get(2));
       return new Accepted(other -> address(other.remoteAddress()).equals(address));
     }
+    return ofPairs(arguments, caller, /* skipsCaller= */ true);
+  }
+
+  private static ClientFilter ofPairs(
+      List<byte[]> arguments, Connection caller, boolean skipsCaller) {
     if (arguments.size() % 2 != 0) {
       return new Refused(SYNTAX_ERROR);
     }
     Predicate<Connection> matches = other -> true;
-    boolean skipCaller = true;
+    boolean skipCaller = skipsCaller;
     for (int i = 2; i < arguments.size(); i += 2) {
       String kind = word(arguments.get(i));
       byte[] value = arguments.get(i + 1);
       if (kind.equals("id") && integer(value).orElse(0) <= 0) {
         return new Refused(error("client-id should be greater than 0"));
       }
-      if (kind.equals("type") && !ClientCommands.TYPES.contains(word(value))) {
-        return new Refused(ClientCommands.unknownType(value));
+      if (kind.equals("type") && !TYPES.contains(word(value))) {
+        return new Refused(error("Unknown client type '" + CommandErrors.echo(value, 128) + "'"));
       }
       if (kind.equals("skipme") && (word(value).equals("yes") || word(value).equals("no"))) {
         skipCaller = word(value).equals("yes");
@@ -74,6 +97,11 @@ sealed interface KillFilter {
               number.isEmpty()
                   ? null
                   : other -> other.clock().ageSeconds(other.nanoTime()) >= number.getAsLong();
+          case "idle" ->
+              number.isEmpty()
+                  ? null
+                  : other -> other.clock().idleSeconds(other.nanoTime()) >= number.getAsLong();
+          case "name" -> other -> other.session().name().equals(text(value));
           default -> null;
         });
   }

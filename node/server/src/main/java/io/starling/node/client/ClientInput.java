@@ -52,8 +52,10 @@ final class ClientInput {
     return buffer;
   }
 
+  /** Other threads may see a stale value. */
   long size() {
-    return buffer == null ? 0 : buffer.readableBytes() + piecesBytes;
+    ByteBuf bytes = buffer;
+    return bytes == null ? 0 : Math.max(0, bytes.readableBytes()) + piecesBytes;
   }
 
   /**

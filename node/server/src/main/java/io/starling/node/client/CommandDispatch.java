@@ -197,6 +197,9 @@ public final class CommandDispatch {
     if (refusal == null && queue != null && Transactions.queues(command)) {
       Reply queued = transactions.queue(handle, queue, command, arguments);
       if (!(queued instanceof Reply.Failure)) {
+        if (command.has(Trait.NAMES_SCRIPT_BY_DIGEST)) {
+          extensions.forEach(extension -> extension.onScriptQueued(queue, arguments));
+        }
         reply.receive(queued);
         return;
       }
@@ -251,7 +254,7 @@ public final class CommandDispatch {
     track(session, command, arguments, /* queued= */ false);
     ConnectionCommand evaluator = evaluatorsById[command.id()];
     if (evaluator != null) {
-      evaluator.run(connection.handle(), arguments, reply);
+      run(evaluator, command, arguments, connection.handle(), reply);
       return;
     }
     switch (command.scope()) {
@@ -266,6 +269,24 @@ public final class CommandDispatch {
       }
       case ExecutionScope.ByConnection byConnection ->
           reply.receive(CommandErrors.unknownCommand(arguments));
+    }
+  }
+
+  /** Times a command that the connection answers at once, unless it is known to be quick. */
+  private static void run(
+      ConnectionCommand evaluator,
+      Command command,
+      List<byte[]> arguments,
+      Connection connection,
+      PendingReply reply) {
+    boolean timed =
+        command.scope() instanceof ExecutionScope.ByConnection
+            && !command.is(CommandFlag.FAST)
+            && !command.has(Trait.EXEC);
+    long began = timed ? connection.nanoTime() : 0;
+    evaluator.run(connection, arguments, reply);
+    if (timed && reply.ownNanos() == 0) {
+      reply.took(connection.nanoTime() - began);
     }
   }
 
@@ -334,10 +355,10 @@ public final class CommandDispatch {
     }
 
     @Override
-    public List<byte[]> rewrite(Command command, List<byte[]> arguments) {
+    public List<byte[]> rewrite(CommandQueue queue, Command command, List<byte[]> arguments) {
       List<byte[]> rewritten = arguments;
       for (ConnectionExtension extension : extensions) {
-        rewritten = extension.rewriteQueued(connection.handle(), command, rewritten);
+        rewritten = extension.rewriteQueued(queue, command, rewritten);
       }
       return rewritten;
     }
@@ -366,8 +387,9 @@ public final class CommandDispatch {
     }
 
     @Override
-    public void completed(Command command, List<byte[]> arguments, Reply reply, long arrivedNanos) {
-      connection.activity().recorder().completed(command, arguments, reply, arrivedNanos);
+    public void completed(
+        Command command, List<byte[]> arguments, Reply reply, long arrivedNanos, long ownNanos) {
+      connection.activity().recorder().completed(command, arguments, reply, arrivedNanos, ownNanos);
     }
   }
 }

@@ -228,6 +228,15 @@ record ConnectionHandle(
   }
 
   @Override
+  public Traffic traffic() {
+    return new Traffic(
+        connection.inputBytes(),
+        replies.requestBytes(),
+        replies.pendingBytes(),
+        replies.sentBytes());
+  }
+
+  @Override
   public List<Connection> all() {
     return port.directory().all().stream()
         .map(ClientConnection::handle)
@@ -243,7 +252,7 @@ record ConnectionHandle(
 
   @Override
   public String describe() {
-    return ClientCommands.line(this).stripTrailing();
+    return ClientList.line(this).stripTrailing();
   }
 
   @Override

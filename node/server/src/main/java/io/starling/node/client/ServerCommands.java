@@ -91,6 +91,8 @@ final class ServerCommands {
             Map.entry("info", ConnectionCommand.inOrder(this::info)),
             Map.entry("role", answering((connection, arguments) -> role())),
             Map.entry("time", answering((connection, arguments) -> time())),
+            Map.entry("memory|doctor", answering((connection, arguments) -> info.memoryAdvice())),
+            Map.entry("memory|purge", answering((connection, arguments) -> Reply.OK)),
             Map.entry("module|list", answering((connection, arguments) -> Reply.EMPTY_ARRAY)),
             Map.entry(
                 "memory|stats", answering((connection, arguments) -> info.memoryStatistics()))));

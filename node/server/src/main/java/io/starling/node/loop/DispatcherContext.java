@@ -5,6 +5,7 @@ import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
@@ -18,9 +19,9 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.entry.Version;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ record DispatcherContext(
     SealMeter seals,
     LoopTransactions transactions,
     NodeClock clock,
+    NodeLevel level,
     IntPredicate hot,
     Runnable retry)
     implements DispatcherHost {
@@ -147,7 +149,17 @@ record DispatcherContext(
   }
 
   @Override
-  public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+  public long evaluationNanos() {
+    return output.commandServices().evaluationNanos();
+  }
+
+  @Override
+  public boolean reportsTimes() {
+    return level.current() >= FeatureLevel.RESTORABLE;
+  }
+
+  @Override
+  public void runLarge(SegmentRequest request, ReplyReceiver reply) {
     transactions.runLarge(request, reply);
   }
 

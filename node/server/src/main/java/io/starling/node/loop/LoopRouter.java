@@ -80,6 +80,13 @@ final class LoopRouter implements SegmentRouter {
     }
 
     @Override
+    public void took(long nanos) {
+      if (home != null) {
+        owner.post(home, () -> receiver.took(nanos));
+      }
+    }
+
+    @Override
     public void evaluated() {
       if (home != null) {
         owner.post(home, receiver::evaluated);
@@ -112,6 +119,11 @@ final class LoopRouter implements SegmentRouter {
     @Override
     public void receive(long answered) {
       owner.post(home, () -> receiver.receive(answered));
+    }
+
+    @Override
+    public void took(int index, long nanos) {
+      owner.post(home, () -> receiver.took(index, nanos));
     }
 
     @Override

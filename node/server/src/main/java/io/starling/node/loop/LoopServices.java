@@ -35,6 +35,7 @@ final class LoopServices extends NodeCommandServices {
   private final RequestDeadline deadline;
   private final EvaluationTimer timer;
   private @Nullable AdmissionQueue admission;
+  private long evaluationNanos;
 
   /**
    * @param beforeOutput writes the journal records of this loop
@@ -114,10 +115,14 @@ final class LoopServices extends NodeCommandServices {
 
   @Override
   public void evaluated(int segment, @Nullable Command command, long units, long began) {
-    if (units >= EvaluationTimer.UNITS_MIN) {
-      timer.end(segment, command, units, began);
-    }
+    evaluationNanos =
+        units >= EvaluationTimer.UNITS_MIN ? timer.end(segment, command, units, began) : 0;
     worked(units);
+  }
+
+  @Override
+  public long evaluationNanos() {
+    return evaluationNanos;
   }
 
   @Override
@@ -127,7 +132,7 @@ final class LoopServices extends NodeCommandServices {
 
   @Override
   public void coordinated(List<Integer> segments, long units, long began) {
-    timer.endCoordination(segments, units, began);
+    evaluationNanos = timer.endCoordination(segments, units, began);
     worked(units);
   }
 

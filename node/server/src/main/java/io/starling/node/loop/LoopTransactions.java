@@ -1,9 +1,9 @@
 package io.starling.node.loop;
 
 import io.starling.node.command.CommandServices;
-import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.node.transaction.Workers;
 import io.starling.node.transaction.driver.TransactionCounters;
@@ -12,7 +12,6 @@ import io.starling.node.transaction.driver.TransactionRecovery;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +58,7 @@ public final class LoopTransactions {
     return driver;
   }
 
-  void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+  void runLarge(SegmentRequest request, ReplyReceiver reply) {
     driver.runLarge(request, reply);
   }
 

@@ -154,6 +154,7 @@ public final class NodeLoop {
                 seals,
                 transactions,
                 context.clock(),
+                context.services().level(),
                 segment -> hotSegments.all().contains(segment),
                 this::tryAgainSoon),
             context.dispatcher(),

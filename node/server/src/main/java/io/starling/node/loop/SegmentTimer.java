@@ -108,6 +108,11 @@ final class SegmentTimer {
     }
 
     @Override
+    public void took(long nanos) {
+      receiver.took(nanos);
+    }
+
+    @Override
     public void evaluated() {
       receiver.evaluated();
     }

@@ -23,6 +23,7 @@ final class WorkerServices extends NodeCommandServices {
   private final Worker worker;
   private final LoopServices loop;
   private final ScriptStatistics statistics;
+  private long evaluationNanos;
 
   /** To be called in the event loop. */
   WorkerServices(Worker worker, LoopServices loop, Executor eventLoop) {
@@ -57,7 +58,13 @@ final class WorkerServices extends NodeCommandServices {
   @Override
   public void coordinated(List<Integer> segments, long units, long began) {
     long nanos = worker.cpuNanos() - began;
+    evaluationNanos = nanos;
     worker.inLoop(() -> loop.timer().bookCoordination(segments, nanos));
+  }
+
+  @Override
+  public long evaluationNanos() {
+    return evaluationNanos;
   }
 
   @Override

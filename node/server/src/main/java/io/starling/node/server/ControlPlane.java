@@ -4,6 +4,7 @@ import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.Ailment;
 import io.starling.node.actions.AcceptLoss;
 import io.starling.node.actions.AutoscaleLease;
+import io.starling.node.actions.HotKeysAction;
 import io.starling.node.actions.LifecycleActions;
 import io.starling.node.actions.LoadActions;
 import io.starling.node.actions.MaintenanceAction;
@@ -13,6 +14,7 @@ import io.starling.node.actions.cluster.ClusterApi;
 import io.starling.node.actions.cluster.HistoryBackup;
 import io.starling.node.admin.AdminAction;
 import io.starling.node.admin.AdminQuery;
+import io.starling.node.client.stats.Expenses;
 import io.starling.node.control.Controller;
 import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.controlloop.ControlLoop;
@@ -52,6 +54,7 @@ final class ControlPlane {
   private final Controller controller;
   private final OperatorOverrides overrides;
   private final NodeRecovery recovery;
+  private final Expenses expenses;
   private final ScrapeTargets targets;
   private final ScaleService scaleAdvice;
   private final InitialReplication initialReplication;
@@ -64,12 +67,14 @@ final class ControlPlane {
    */
   ControlPlane(
       NodeParts parts,
+      Expenses expenses,
       RemovalRegistry removed,
       Member member,
       SecureRandom random,
       BiConsumer<String, Throwable> fatal)
       throws IOException {
     this.parts = parts;
+    this.expenses = expenses;
     this.self = member.nodeId();
     this.leavers = new Leavers(parts.membership(), member);
     this.loop = new ControlLoop(parts, leavers, new SplittableRandom(random.nextLong()), fatal);
@@ -240,10 +245,10 @@ final class ControlPlane {
     actions.put("accept-loss", new AcceptLoss(loops, parts.configurations(), parts::liveNodes));
     actions.putAll(recovery.actions(segments));
     actions.put("targets", new AdminQuery(/* needsSecret= */ false, targets));
+    actions.put("hotkeys", new HotKeysAction(self, loops, expenses));
     actions.put("verify", new VerifyCopies(self, loops, segments));
     actions.putAll(
-        new LoadActions(self, controller.load(), loop.events(), loops, segments, loop.thread())
-            .byName());
+        new LoadActions(self, controller.load(), loop.events(), segments, loop.thread()).byName());
     actions.putAll(loop.events().actions());
     actions.put("maintenance-add", new MaintenanceAction(controller, replicas).on(loop.events()));
     actions.put("scale", scaleAdvice);

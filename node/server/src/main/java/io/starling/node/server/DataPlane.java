@@ -134,7 +134,8 @@ final class DataPlane {
         catalog,
         AccessControl.following(catalog, configured, clock, random::nextLong),
         layouts,
-        ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
+        ScriptEngines.scripting(
+            catalog, disk.level(), settings.process().loops(), random.nextLong()),
         new WakeUps(disk.nodeId(), transport),
         tracker,
         new ConcurrentHashMap<>(),

@@ -101,7 +101,9 @@ public final class Node implements RunningNode {
             PingService.newPings(disk.nodeId(), data.clock(), entry.transport()));
     this.pings = new PingService(parts);
     this.lineage = new LineageService(parts, data.catalog(), entry, random.nextLong());
-    this.control = new ControlPlane(parts, entry.removed(), self, random, exit::halt);
+    this.control =
+        new ControlPlane(
+            parts, data.commands().expenses(), entry.removed(), self, random, exit::halt);
     this.clients = new ClientServer(parts, data, control, random);
     this.rehearsal = new Rehearsal(settings, parts.scratch(), new RehearsalHost(parts, control));
   }

@@ -13,6 +13,7 @@ import io.starling.node.routing.ForwardMessage.EarlyAnswer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
+import io.starling.node.routing.ForwardMessage.Took;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
@@ -36,6 +37,7 @@ public final class ForwardCodec {
                   .setReply(toProto(early.reply()))
                   .setSegment(early.segment())
                   .setWrite(WriteCodec.toProto(early.write())));
+      case Took took -> proto.setTookNanos(took.nanos());
       case AnswerPart part ->
           proto.setAnswerPart(
               AnswerPartProto.newBuilder()
@@ -130,6 +132,7 @@ public final class ForwardCodec {
               WriteCodec.segment(early.getSegment()),
               WriteCodec.fromProto(early.getWrite()));
         }
+        case TOOK_NANOS -> new Took(proto.getId(), Math.max(0, proto.getTookNanos()));
         case ANSWER_PART -> {
           AnswerPartProto part = proto.getAnswerPart();
           yield new AnswerPart(

@@ -25,6 +25,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.ReplicaMessage.KeysUsed;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.MemoryFull;
 import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
@@ -80,6 +81,9 @@ public final class ReplicaCodec {
           proto
               .setDepartureNoted(DepartureNotedProto.getDefaultInstance())
               .setEvictionBytes(m.bytes());
+      case KeysUsed m ->
+          proto.setKeysUsed(
+              KeysUsedProto.newBuilder().setReads(m.reads()).setSketchPart(m.sketchPart()));
       case LearnerReport m ->
           proto.setLearnerReport(
               LearnerReportProto.newBuilder().setTerm(m.term()).setState(toProto(m.state())));
@@ -232,6 +236,12 @@ public final class ReplicaCodec {
           proto.getEvictionBytes() == 0
               ? new DepartureNoted(segment, epoch)
               : new EvictionWanted(segment, epoch, proto.getEvictionBytes());
+      case KEYS_USED ->
+          new KeysUsed(
+              segment,
+              epoch,
+              ByteString.copyFrom(proto.getKeysUsed().getReads().asReadOnlyByteBuffer()),
+              ByteString.copyFrom(proto.getKeysUsed().getSketchPart().asReadOnlyByteBuffer()));
       case LEARNER_REPORT -> {
         LearnerReportProto m = proto.getLearnerReport();
         yield new LearnerReport(segment, epoch, m.getTerm(), state(m.getState()));

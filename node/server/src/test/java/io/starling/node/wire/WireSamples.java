@@ -100,6 +100,8 @@ final class WireSamples {
             .as(AppendRefused::new),
         Combinators.combine(segments(), epochs()).as(ReplicaMessage.MemoryFull::new),
         Combinators.combine(segments(), epochs(), epochs()).as(ReplicaMessage.AppendWanted::new),
+        Combinators.combine(segments(), epochs(), byteStrings(), byteStrings())
+            .as(ReplicaMessage.KeysUsed::new),
         configurations().map(Gather::new),
         configurations().map(Departing::new),
         Combinators.combine(segments(), epochs()).as(DepartureNoted::new),
@@ -365,5 +367,9 @@ final class WireSamples {
 
   private static Arbitrary<byte[]> bytes() {
     return Arbitraries.bytes().array(byte[].class).ofMaxSize(40);
+  }
+
+  private static Arbitrary<ByteString> byteStrings() {
+    return Arbitraries.bytes().array(byte[].class).ofMaxSize(40).map(ByteString::copyFrom);
   }
 }

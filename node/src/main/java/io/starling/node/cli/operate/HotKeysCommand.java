@@ -1,5 +1,6 @@
 package io.starling.node.cli.operate;
 
+import io.starling.node.admin.ExpenseReport;
 import io.starling.node.admin.HotKey;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,13 +27,14 @@ import picocli.CommandLine.Spec;
 /** {@code starling hotkeys}: the most requested keys. */
 @Command(
     name = "hotkeys",
-    header = "Show the most requested keys and their trend.",
+    header = "Show the most requested keys, and the most expensive commands, keys and clients.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
       "%nEach node samples one command in sixteen. Rates cover the last ten seconds.",
       "SHARE is the key's share of its segment's commands. TREND compares with the last"
-          + " five minutes."
+          + " five minutes.",
+      "CPU MS/S is the time of calls that took 50 microseconds or more, over about a minute."
     },
     footer = {
       "%nExamples:",
@@ -54,7 +57,7 @@ public final class HotKeysCommand implements Callable<Integer> {
       names = "--limit",
       paramLabel = "KEYS",
       defaultValue = "20",
-      description = "Number of keys to show. Default: ${DEFAULT-VALUE}.")
+      description = "Number of rows in each table. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
   @Mixin private JsonOption json = new JsonOption("Print the full report of each node as JSON.");
@@ -80,6 +83,22 @@ public final class HotKeysCommand implements Callable<Integer> {
   }
 
   static String text(List<HotKeysReport> reports, int limit) {
+    ExpenseReport expensive = ExpenseReport.merge(reports);
+    return mostUsed(reports, limit)
+        + table("<EXPENSIVE COMMAND", expensive.commands(), limit)
+        + table("<EXPENSIVE KEY", expensive.keys(), limit)
+        + table("<EXPENSIVE CLIENT", expensive.clients(), limit);
+  }
+
+  private static String table(String title, List<ExpenseReport.Expense> expenses, int limit) {
+    TextTable table = new TextTable(title, ">CPU MS/S");
+    for (ExpenseReport.Expense each : expenses.subList(0, Math.clamp(limit, 0, expenses.size()))) {
+      table.row(each.name(), String.format(Locale.ROOT, "%.2f", each.millisPerSecond()));
+    }
+    return expenses.isEmpty() ? "" : "\n" + table;
+  }
+
+  private static String mostUsed(List<HotKeysReport> reports, int limit) {
     List<HotKey> keys = HotKey.merge(reports);
     if (keys.isEmpty()) {
       return "No key is used more than a few times a second.\n";

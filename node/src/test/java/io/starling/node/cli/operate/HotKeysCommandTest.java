@@ -2,6 +2,8 @@ package io.starling.node.cli.operate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.starling.node.admin.ExpenseReport;
+import io.starling.node.admin.ExpenseReport.Expense;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
 import java.io.IOException;
@@ -14,13 +16,15 @@ class HotKeysCommandTest {
           "1".repeat(32),
           List.of(
               new HotKeyReport("user:1", 7, 900, 100, 1_000, 0.5),
-              new HotKeyReport("user:2", 8, 0, 100, 1_000, 0.01)));
+              new HotKeyReport("user:2", 8, 0, 100, 1_000, 0.01)),
+          null);
   private static final HotKeysReport TWO =
       new HotKeysReport(
           "2".repeat(32),
           List.of(
               new HotKeyReport("sale", 9, 12_000, 0, 10, 0.926),
-              new HotKeyReport("cart", 9, 400, 0, 200, 0.03)));
+              new HotKeyReport("cart", 9, 400, 0, 200, 0.03)),
+          null);
 
   @Test
   void showsTheHottestOfAllNodesFirst() {
@@ -41,7 +45,8 @@ class HotKeysCommandTest {
             "3".repeat(32),
             List.of(
                 new HotKeyReport("user:1", 7, 14_000, 0, 13_000, 0.8),
-                new HotKeyReport("sale", 9, 1_000, 0, 30_000, 0.1)));
+                new HotKeyReport("sale", 9, 1_000, 0, 30_000, 0.1)),
+            null);
 
     assertEquals(
         """
@@ -62,5 +67,27 @@ class HotKeysCommandTest {
   @Test
   void isReadAsItWasWritten() throws IOException {
     assertEquals(ONE, HotKeysReport.read(ONE.toJson()));
+  }
+
+  @Test
+  void addsUpWhatIsExpensiveAtSeveralNodes() throws IOException {
+    List<Expense> commands = List.of(new Expense("zrange", 30), new Expense("eval", 40));
+    ExpenseReport first = new ExpenseReport(commands, List.of(), List.of());
+    ExpenseReport second = new ExpenseReport(commands.subList(0, 1), List.of(), List.of());
+    List<HotKeysReport> reports =
+        List.of(
+            new HotKeysReport("1", List.of(), first),
+            HotKeysReport.read(new HotKeysReport("2", List.of(), second).toJson()),
+            HotKeysReport.read("{\"node\": \"of release 0.4.0\", \"keys\": []}"));
+
+    assertEquals(
+        """
+        No key is used more than a few times a second.
+
+        EXPENSIVE COMMAND  CPU MS/S
+        zrange                60.00
+        eval                  40.00
+        """,
+        HotKeysCommand.text(reports, 3));
   }
 }

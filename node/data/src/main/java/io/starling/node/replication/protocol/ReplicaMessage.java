@@ -147,6 +147,15 @@ public sealed interface ReplicaMessage {
     }
   }
 
+  /**
+   * Backup or former primary to primary: accesses for its eviction policy. From feature level 5.
+   *
+   * @param reads the placement hashes of keys that the sender has read
+   * @param sketchPart a part of the sender's access sketch; may be empty
+   */
+  record KeysUsed(int segment, long epoch, ByteString reads, ByteString sketchPart)
+      implements ReplicaMessage {}
+
   /** Answer to {@link Barrier}. */
   record BarrierReached(int segment, long epoch, long sequence) implements ReplicaMessage {}
 

@@ -64,7 +64,15 @@ final class LargeRequests {
               }
             });
     loop.counters().large().increment();
-    LargeRun run = new LargeRun(host, workers.settings(), command, transaction, seed, inLoop);
+    LargeRun run =
+        new LargeRun(
+            host,
+            workers.settings(),
+            command,
+            transaction,
+            seed,
+            TransactionRunner.Listener.timing(
+                nanos -> worker.inLoop(() -> listener.took(nanos)), inLoop));
     memory.acquire(
         workers.settings().firstShareBytes(),
         () ->

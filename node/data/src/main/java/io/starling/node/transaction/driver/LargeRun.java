@@ -252,6 +252,7 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
       return null;
     } finally {
       services.coordinated(reads().segments(), evaluation.workUnits(), began);
+      reportTime();
     }
   }
 

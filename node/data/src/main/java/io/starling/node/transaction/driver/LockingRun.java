@@ -59,7 +59,7 @@ abstract class LockingRun {
   /** Spent in rounds that met a large request or waited for one. It extends the deadline. */
   private long blockedNanos;
 
-  /** Spent in queues that were advancing when the primary's limit on a wait ended. */
+  /** Spent in waits that got their locks, or whose queue was advancing when they ended. */
   private long queuedNanos;
 
   private boolean awaitsLarge;
@@ -252,7 +252,7 @@ abstract class LockingRun {
     }
     if (awaitsLarge || !heldByLarge.isEmpty()) {
       blockedNanos += driver.nanos() - sentNanos;
-    } else if (waited && !contended.isEmpty()) {
+    } else if (waited) {
       queuedNanos += driver.nanos() - sentNanos;
     }
     awaitsLarge = !heldByLarge.isEmpty();
@@ -383,6 +383,14 @@ abstract class LockingRun {
     releaseAll();
     end();
     return listener;
+  }
+
+  /** Tells the listener the time of the evaluation that has just ended. */
+  final void reportTime() {
+    long nanos = driver.services().evaluationNanos();
+    if (nanos > 0 && !finished) {
+      listener.took(nanos);
+    }
   }
 
   final boolean isFinished() {

@@ -72,6 +72,7 @@ final class LoopRun extends TransactionRun {
   void evaluate() {
     LoopEvaluation evaluation = new LoopEvaluation(reads(), loop.services(), seed, mayOutgrow);
     Evaluated result = evaluation.evaluate(command, transaction());
+    reportTime();
     loop.worked(evaluation.workUnits());
     workUnits += evaluation.workUnits();
     boolean complete = reads().incomplete().isEmpty();

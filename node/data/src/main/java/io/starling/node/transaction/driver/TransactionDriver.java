@@ -15,6 +15,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.sketch.Reservoir;
 import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transaction.Transaction;
@@ -123,17 +124,19 @@ public final class TransactionDriver implements TransactionRunner, RunHost {
   }
 
   /** Runs a request for one segment that its primary has found {@link Outgrown}. */
-  public void runLarge(SegmentRequest request, Consumer<Reply> receiver) {
+  public void runLarge(SegmentRequest request, ReplyReceiver receiver) {
     Transaction transaction = Transaction.of(request);
     Command command = Objects.requireNonNull(request.command());
     Listener listener =
-        (reply, segments) -> {
-          // One that has left its segment runs again, with the same watch.
-          if (!ForeignKey.is(reply)) {
-            transaction.watches().forEach(this::unwatch);
-          }
-          receiver.accept(reply);
-        };
+        Listener.timing(
+            receiver::took,
+            (reply, segments) -> {
+              // One that has left its segment runs again, with the same watch.
+              if (!ForeignKey.is(reply)) {
+                transaction.watches().forEach(this::unwatch);
+              }
+              receiver.receive(reply);
+            });
     if (request.context().roams()) {
       start(command, transaction, listener);
     } else {

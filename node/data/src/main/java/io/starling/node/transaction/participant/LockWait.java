@@ -196,6 +196,11 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
   }
 
   @Override
+  public void took(long nanos) {
+    receiver.took(nanos);
+  }
+
+  @Override
   public void notServed() {
     receiver.notServed();
   }

@@ -305,6 +305,12 @@ public final class KeyspaceCommands {
       local("memory|stats", 2, CommandFlags.NO_FLAGS)
           .since("4.0.0", "Returns this node's memory use.")
           .tips(Tip.OUTPUT_VARIES, Tip.TO_ALL_SHARDS, Tip.SPECIAL_RESPONSE),
+      local("memory|doctor", 2, CommandFlags.NO_FLAGS)
+          .since("4.0.0", "Describes this node's memory use in words.")
+          .tips(Tip.OUTPUT_VARIES, Tip.TO_ALL_SHARDS, Tip.SPECIAL_RESPONSE),
+      local("memory|purge", 2, CommandFlags.NO_FLAGS)
+          .since("4.0.0", "Has no effect: a node returns free memory by itself.")
+          .tips(Tip.TO_ALL_SHARDS, Tip.ALL_SUCCEEDED),
       local("memory|help", 2, ANY_TIME).since("4.0.0", "Lists the subcommands.").noTips(),
       row("memory|usage", -3, READ_SLOW, keyAt(2, INSPECT), MemoryUsage::usage)
           .since("4.0.0", "Returns a key's size in bytes.")

@@ -1,5 +1,6 @@
 package io.starling.node.actions.cluster;
 
+import io.starling.node.admin.ExpenseReport;
 import io.starling.node.admin.HotKey;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
@@ -16,7 +17,8 @@ final class ClusterHotKeys {
   private static final int KEYS_MAX = 50;
 
   /** The data of {@code /api/cluster/hotkeys}. */
-  public record Report(List<HotKeyReport> hot, List<HotKeyReport> trending) {}
+  public record Report(
+      List<HotKeyReport> hot, List<HotKeyReport> trending, ExpenseReport expensive) {}
 
   private ClusterHotKeys() {}
 
@@ -32,7 +34,8 @@ final class ClusterHotKeys {
         Comparator.comparingDouble(key -> key.perSecond() - key.total().usualPerSecond());
     return new Report(
         top(keys.stream()),
-        top(keys.stream().filter(HotKey::isRising).sorted(byGrowth.reversed())));
+        top(keys.stream().filter(HotKey::isRising).sorted(byGrowth.reversed())),
+        ExpenseReport.merge(parts));
   }
 
   private static List<HotKeyReport> top(Stream<HotKey> keys) {

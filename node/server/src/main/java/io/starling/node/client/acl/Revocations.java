@@ -3,6 +3,7 @@ package io.starling.node.client.acl;
 import io.starling.node.acl.AclUser;
 import io.starling.node.acl.AclUsers;
 import io.starling.node.client.connection.Connection;
+import io.starling.node.client.io.InTurns;
 import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.command.reply.Reply;
@@ -10,7 +11,6 @@ import io.starling.node.pubsub.SubscriptionKind;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,22 +80,28 @@ final class Revocations {
     List<CompletableFuture<Void>> sweeps = new ArrayList<>();
     byLoop.forEach((loop, open) ->
         sweeps.add(
-            CompletableFuture.supplyAsync(() -> closeRevoked(open.values(), before, after), loop)
+            CompletableFuture.supplyAsync(
+                    () -> closeRevoked(loop, List.copyOf(open.values()), before, after), loop)
                 .thenCompose(closed -> closed)));
     lastSweep = allOf(sweeps).orTimeout(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   private static CompletableFuture<Void> closeRevoked(
-      Collection<Tracked> open, AclUsers before, AclUsers after) {
+      TaskLoop loop, List<Tracked> open, AclUsers before, AclUsers after) {
     List<CompletableFuture<Void>> closing = new ArrayList<>();
-    for (Tracked tracked : open) {
-      tracked.revoked |= isRevoked(tracked.connection, before, after);
-      if (tracked.revoked && !tracked.changing) {
-        tracked.connection.kill("its ACL user was deleted or lost a subscribed channel");
-        closing.add(tracked.closed);
-      }
-    }
-    return allOf(closing);
+    CompletableFuture<Void> checked = new CompletableFuture<>();
+    InTurns.forEach(
+        loop,
+        open.iterator(),
+        tracked -> {
+          tracked.revoked |= isRevoked(tracked.connection, before, after);
+          if (tracked.revoked && !tracked.changing) {
+            tracked.connection.kill("its ACL user was deleted or lost a subscribed channel");
+            closing.add(tracked.closed);
+          }
+        },
+        () -> checked.complete(null));
+    return checked.thenCompose(_ -> allOf(closing));
   }
 
   private static boolean isRevoked(Connection connection, AclUsers before, AclUsers after) {

@@ -7,6 +7,9 @@ import io.starling.node.resp.ArgumentList;
 import io.starling.node.resp.RequestLimits;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands of a connection since MULTI, with all their arguments in one list. Other threads may
@@ -24,6 +27,7 @@ public final class CommandQueue {
   /** For each command its id, and the index after its last word. */
   private int[] commands = new int[16];
 
+  private final Map<String, byte[]> scripts = new TreeMap<>();
   private int size;
   private long bytes;
   private long messageBytes;
@@ -49,9 +53,21 @@ public final class CommandQueue {
     size++;
   }
 
+  /** Keeps the source of a script that a queued command names. */
+  public void keepScript(String name, byte[] source) {
+    if (!failed && scripts.putIfAbsent(name, source) == null) {
+      bytes += source.length;
+    }
+  }
+
+  public byte @Nullable [] script(String name) {
+    return scripts.get(name);
+  }
+
   /** A command was refused: EXEC will abort. */
   public void fail() {
     failed = true;
+    scripts.clear();
     words = new ArgumentList();
     commands = new int[0];
     size = 0;

@@ -175,6 +175,17 @@ public interface Connection {
   /** Replies that are to come; exact in the event loop only. */
   int waitingCount();
 
+  /**
+   * @param inputBytes received, but not yet a whole request that was taken
+   * @param argumentBytes of the requests that await their replies
+   * @param outputBytes that the client has not taken yet
+   * @param sentBytes so far
+   */
+  record Traffic(long inputBytes, long argumentBytes, long outputBytes, long sentBytes) {}
+
+  /** Exact in the event loop only. */
+  Traffic traffic();
+
   /** The open connections of the node, in the order of their ids. */
   List<Connection> all();
 

@@ -41,12 +41,14 @@ public interface ConnectionExtension {
     return List.of();
   }
 
+  /** A command that names a script by its digest was queued. */
+  default void onScriptQueued(CommandQueue queue, List<byte[]> arguments) {}
+
   /**
    * At EXEC: sees the queued commands in order, and returns what to send to the segment in place of
    * one on keys.
    */
-  default List<byte[]> rewriteQueued(
-      Connection connection, Command command, List<byte[]> arguments) {
+  default List<byte[]> rewriteQueued(CommandQueue queue, Command command, List<byte[]> arguments) {
     return arguments;
   }
 

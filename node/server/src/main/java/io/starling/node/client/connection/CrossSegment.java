@@ -99,12 +99,15 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
         () ->
             runner.run(
                 transaction,
-                (answer, segments) -> {
-                  segments.forEach(session::accesses);
-                  // No segment would tell a connection that sends only transactions of a new group.
-                  session.router().catchUp();
-                  reply.receive(answer);
-                }));
+                TransactionRunner.Listener.timing(
+                    reply::took,
+                    (answer, segments) -> {
+                      segments.forEach(session::accesses);
+                      // No segment would tell a connection that sends only transactions of a new
+                      // group.
+                      session.router().catchUp();
+                      reply.receive(answer);
+                    })));
   }
 
   /** Whether a command is an MSET across segments that must lock its keys. */

@@ -12,6 +12,11 @@ public record Interceptor(ReplyReceiver client, Consumer<Reply> handler) impleme
   }
 
   @Override
+  public void took(long nanos) {
+    client.took(nanos);
+  }
+
+  @Override
   public long connection() {
     return client.connection();
   }

@@ -12,7 +12,7 @@ public interface QueuedDispatch {
   @Nullable Reply refusal(Command command, List<byte[]> arguments);
 
   /** See {@link ConnectionExtension#rewriteQueued}. */
-  List<byte[]> rewrite(Command command, List<byte[]> arguments);
+  List<byte[]> rewrite(CommandQueue queue, Command command, List<byte[]> arguments);
 
   /** Shows the command to MONITOR and the metrics. */
   void started(Command command, List<byte[]> arguments);
@@ -20,6 +20,11 @@ public interface QueuedDispatch {
   /** Evaluates a connection command. */
   void run(Command command, List<byte[]> arguments, ReplyReceiver reply);
 
-  /** Records the command in the statistics. */
-  void completed(Command command, List<byte[]> arguments, Reply reply, long arrivedNanos);
+  /**
+   * Records the command in the statistics.
+   *
+   * @param ownNanos see {@link ReplyReceiver#took}
+   */
+  void completed(
+      Command command, List<byte[]> arguments, Reply reply, long arrivedNanos, long ownNanos);
 }

@@ -203,6 +203,11 @@ final class SpanningRead implements ReplyReceiver {
   }
 
   @Override
+  public void took(long nanos) {
+    client.took(nanos);
+  }
+
+  @Override
   public long connection() {
     return client.connection();
   }
@@ -228,6 +233,11 @@ final class SpanningRead implements ReplyReceiver {
     @Override
     public long connection() {
       return part.connection();
+    }
+
+    @Override
+    public void took(long nanos) {
+      part.took(nanos);
     }
 
     @Override

@@ -193,6 +193,11 @@ final class SplitReply {
     }
 
     @Override
+    public void took(long nanos) {
+      whole.took(nanos);
+    }
+
+    @Override
     public long connection() {
       return whole.connection();
     }

@@ -93,7 +93,8 @@ public final class WholeKeyspace {
           }
         };
     byte[] pattern = arguments.get(1);
-    new KeysSearch(router, layouts, routing::covers, pattern, caller, memory, reply, ifOutrun)
+    SegmentRouter timed = (request, page) -> router.submit(request, reply.timing(page::receive));
+    new KeysSearch(timed, layouts, routing::covers, pattern, caller, memory, reply, ifOutrun)
         .start();
   }
 
@@ -228,10 +229,10 @@ public final class WholeKeyspace {
     public void submit(SegmentRequest request, ReplyReceiver receiver) {
       router.submit(
           request.in(context),
-          reply -> {
+          client.timing(reply -> {
             refusing = Misrouted.isStale(reply) ? request.segment() : refusing;
             receiver.receive(reply);
-          });
+          }));
     }
 
     @Override

@@ -24,7 +24,8 @@ public final class ConnectionClock {
   private final long openedNanos;
   private long heardNanos;
   private long progressNanos;
-  private long bytesSinceProgress;
+  private long receivedBytes;
+  private long bytesAtProgress;
   private boolean inRequest;
   private long requestSinceNanos;
   private boolean stalled;
@@ -40,9 +41,9 @@ public final class ConnectionClock {
   /** Bytes arrived. */
   public void received(long nowNanos, int bytes) {
     heardNanos = nowNanos;
-    bytesSinceProgress += bytes;
-    if (bytesSinceProgress >= PROGRESS_BYTES) {
-      bytesSinceProgress = 0;
+    receivedBytes += bytes;
+    if (receivedBytes - bytesAtProgress >= PROGRESS_BYTES) {
+      bytesAtProgress = receivedBytes;
       progressNanos = nowNanos;
     }
   }
@@ -60,6 +61,10 @@ public final class ConnectionClock {
   /** Whether it is too slow to keep memory for which others wait. */
   public boolean isTooSlow(long nowNanos) {
     return exceeds(nowNanos - progressNanos, CONGESTED_TIMEOUT);
+  }
+
+  public long receivedBytes() {
+    return receivedBytes;
   }
 
   /** When bytes last arrived. */

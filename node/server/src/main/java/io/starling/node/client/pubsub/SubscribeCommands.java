@@ -5,6 +5,7 @@ import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.command.Command;
 import io.starling.node.command.Effect.Publication;
@@ -19,6 +20,7 @@ import io.starling.storage.id.HashSlot;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class SubscribeCommands implements ConnectionExtension {
 
   private final Broker ofApplications;
   private final Broker ofSentinel;
+  private final Map<TaskLoop, DeliveryLine> lines = new ConcurrentHashMap<>();
   private final AtomicInteger subscribers = new AtomicInteger();
 
   SubscribeCommands(Broker ofApplications, Broker ofSentinel) {
@@ -183,9 +186,11 @@ final class SubscribeCommands implements ConnectionExtension {
     }
   }
 
-  private static Subscriber subscriberOf(Connection connection) {
+  private Subscriber subscriberOf(Connection connection) {
     Subscriber known = Subscriber.of(connection);
-    return known == null ? new Subscriber(connection) : known;
+    return known == null
+        ? new Subscriber(connection, lines.computeIfAbsent(connection.loop(), DeliveryLine::new))
+        : known;
   }
 
   private static List<Key> namesIn(List<byte[]> arguments) {

@@ -22,13 +22,18 @@ import org.jspecify.annotations.Nullable;
 public final class Subscriber implements Subscriptions.Listener {
   static final AttributeKey<Subscriber> KEY = AttributeKey.valueOf("subscriber");
 
+  private static final int BYTES_PER_UNIT = 2 << 10;
+
   private final Connection connection;
+  private final DeliveryLine line;
   private final Map<SubscriptionKind, Set<Key>> names = new EnumMap<>(SubscriptionKind.class);
   private List<Reply> mailbox = new ArrayList<>();
   private long mailboxBytes;
+  private boolean inLine;
   private boolean closed;
 
-  Subscriber(Connection connection) {
+  Subscriber(Connection connection, DeliveryLine line) {
+    this.line = line;
     this.connection = connection;
   }
 
@@ -82,7 +87,8 @@ public final class Subscriber implements Subscriptions.Listener {
             ? count(kind)
             : count(SubscriptionKind.CHANNEL) + count(SubscriptionKind.PATTERN);
     Reply subject = name == null ? Reply.NIL : new Reply.Bulk(name.bytes());
-    onMessage(
+    // The command drains the mailbox itself.
+    queue(
         new Reply.Aggregate(
             Reply.Aggregate.Kind.PUSH,
             List.of(Reply.Bulk.of(kind.word(verb)), subject, Reply.number(count))));
@@ -90,6 +96,14 @@ public final class Subscriber implements Subscriptions.Listener {
 
   @Override
   public synchronized void onMessage(Reply push) {
+    queue(push);
+    if (!inLine && !closed) {
+      inLine = true;
+      line.add(this);
+    }
+  }
+
+  private void queue(Reply push) {
     if (closed) {
       return;
     }
@@ -97,8 +111,6 @@ public final class Subscriber implements Subscriptions.Listener {
     mailboxBytes += ReplyWriter.sizeOf(push);
     if (mailboxBytes > connection.settings().limits().outputBufferBytes()) {
       onLoss("undelivered messages exceed client-output-buffer-limit");
-    } else if (mailbox.size() == 1) {
-      connection.loop().execute(this::drain);
     }
   }
 
@@ -110,9 +122,20 @@ public final class Subscriber implements Subscriptions.Listener {
     }
   }
 
+  /** The size of the messages that are on their way to its event loop. Any thread. */
+  public synchronized long mailboxBytes() {
+    return mailboxBytes;
+  }
+
   /** Writes the queued messages; in the connection's event loop. */
   void drain() {
     takeMailbox().forEach(connection::push);
+  }
+
+  /** Leaves the line. Returns the work of the next {@link #drain}, in units of a short message. */
+  synchronized long leaveLine() {
+    inLine = false;
+    return mailbox.size() + mailboxBytes / BYTES_PER_UNIT;
   }
 
   private synchronized List<Reply> takeMailbox() {

@@ -28,6 +28,7 @@ public final class PendingReply extends Place implements ReplyReceiver {
   private final long sequence;
   private @Nullable Permit permit;
   private @Nullable Reservation reservation;
+  private long ownNanos;
   private boolean blocked;
   private @Nullable Reply reply;
   private RespVersion version = RespVersion.RESP2;
@@ -62,6 +63,11 @@ public final class PendingReply extends Place implements ReplyReceiver {
     if (queued) {
       stream.answered(this);
     }
+  }
+
+  @Override
+  public void took(long nanos) {
+    ownNanos += nanos;
   }
 
   @Override
@@ -149,7 +155,12 @@ public final class PendingReply extends Place implements ReplyReceiver {
 
   @Override
   void recordIn(CommandRecorder recorder) {
-    recorder.completed(command, arguments, reply, arrivedNanos);
+    recorder.completed(command, arguments, reply, arrivedNanos, ownNanos);
+  }
+
+  /** The CPU time of its evaluations so far. */
+  public long ownNanos() {
+    return ownNanos;
   }
 
   public long requestBytes() {

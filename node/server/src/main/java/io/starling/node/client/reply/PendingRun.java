@@ -6,6 +6,7 @@ import io.starling.node.resp.RequestLimits;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.RunReceiver;
+import org.jspecify.annotations.Nullable;
 
 /** The places of the replies to a {@link RequestRun} among those of their connection. */
 public final class PendingRun extends Place implements RunReceiver {
@@ -20,6 +21,9 @@ public final class PendingRun extends Place implements RunReceiver {
   private long queued;
 
   private int written;
+
+  /** Null until a request is timed. */
+  private long @Nullable [] ownNanos;
 
   PendingRun(
       ReplyStream stream,
@@ -42,6 +46,14 @@ public final class PendingRun extends Place implements RunReceiver {
     }
     answered |= more;
     stream.answered(this);
+  }
+
+  @Override
+  public void took(int index, long nanos) {
+    if (ownNanos == null) {
+      ownNanos = new long[run.size()];
+    }
+    ownNanos[index] += nanos;
   }
 
   @Override
@@ -116,7 +128,14 @@ public final class PendingRun extends Place implements RunReceiver {
 
   /** The replies up to an index are written, or about to be. */
   void recordWritten(int end, CommandRecorder recorder) {
-    recorder.completed(run, written, end, arrivedNanos);
+    if (ownNanos == null) {
+      recorder.completed(run, written, end, arrivedNanos);
+    } else {
+      for (int i = written; i < end; i++) {
+        recorder.completed(
+            run.command(), run.arguments(i), run.reply(i), arrivedNanos, ownNanos[i]);
+      }
+    }
     run.releaseReplies(below(end) & -1L << written);
     written = end;
   }
@@ -133,7 +152,8 @@ public final class PendingRun extends Place implements RunReceiver {
           run.command(),
           run.arguments(written),
           (answered >>> written & 1) == 0 ? null : run.reply(written),
-          arrivedNanos);
+          arrivedNanos,
+          ownNanos == null ? 0 : ownNanos[written]);
     }
     discardReplies();
   }

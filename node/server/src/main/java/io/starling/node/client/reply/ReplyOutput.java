@@ -200,6 +200,11 @@ final class ReplyOutput {
     return bufferedBytes() + socket.unsentBytes();
   }
 
+  /** Any thread, which may see a stale value. */
+  long sentBytes() {
+    return Math.max(takenBytes, handedOverBytes - socket.unsentBytes());
+  }
+
   /** See {@link ReplyStream#takenBytes}. */
   long takenBytes() {
     long left = socket.unsentBytes() - socket.partlySentBytes();

@@ -450,8 +450,18 @@ public final class ReplyStream {
   }
 
   /** Output that the client has not taken yet, in bytes; without the large reply being sent. */
-  private long pendingBytes() {
+  public long pendingBytes() {
     return queuedBytes + output.pendingBytes();
+  }
+
+  /** Memory of requests in flight, in bytes. */
+  public long requestBytes() {
+    return window.bytes();
+  }
+
+  /** Output that has left the socket's queue so far, in bytes. */
+  public long sentBytes() {
+    return output.sentBytes();
   }
 
   /** Memory of requests in flight and of output that the client has not taken yet, in bytes. */

@@ -2,6 +2,7 @@ package io.starling.node.client.script;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.starling.node.client.connection.CommandQueue;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the scripting commands to the client ports, and sends scripts to their segments. */
 public final class ScriptExtension implements ConnectionExtension {
@@ -72,10 +74,25 @@ public final class ScriptExtension implements ConnectionExtension {
   }
 
   @Override
-  public List<byte[]> rewriteQueued(
-      Connection connection, Command command, List<byte[]> arguments) {
+  public void onScriptQueued(CommandQueue queue, List<byte[]> arguments) {
+    String digest = Digest.parse(arguments.get(1));
+    byte[] source = scripting.scripts().source(digest);
+    if (source != null) {
+      queue.keepScript(untilFlush(digest), source);
+    }
+  }
+
+  private String untilFlush(String digest) {
+    return scripting.scripts().flushes() + " " + digest;
+  }
+
+  @Override
+  public List<byte[]> rewriteQueued(CommandQueue queue, Command command, List<byte[]> arguments) {
     if (command.has(Trait.NAMES_SCRIPT_BY_DIGEST)) {
-      return withSource(arguments);
+      String digest = Digest.parse(arguments.get(1));
+      byte[] source = scripting.scripts().sourceToSend(digest);
+      boolean isKnown = source != null || scripting.scripts().willStay(digest);
+      return withSource(arguments, isKnown ? source : queue.script(untilFlush(digest)));
     }
     if (command.has(Trait.CARRIES_SCRIPT_SOURCE)) {
       scripting.scripts().remember(arguments.get(1));
@@ -105,7 +122,10 @@ public final class ScriptExtension implements ConnectionExtension {
 
   /** Turns an EVALSHA into an EVAL while its primary may not know the script. */
   private List<byte[]> withSource(List<byte[]> arguments) {
-    byte[] source = scripting.scripts().sourceToSend(Digest.parse(arguments.get(1)));
+    return withSource(arguments, scripting.scripts().sourceToSend(Digest.parse(arguments.get(1))));
+  }
+
+  private static List<byte[]> withSource(List<byte[]> arguments, byte @Nullable [] source) {
     if (source == null) {
       return arguments;
     }

@@ -4,6 +4,7 @@ import io.starling.node.client.server.ServerFacts.MemoryUse;
 import io.starling.node.client.server.ServerFacts.ProcessorUse;
 import io.starling.node.client.server.ServerFacts.Section;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.kernel.MemoryQuota;
 import io.starling.node.settings.LatencySettings;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -35,10 +36,12 @@ public final class InfoReport {
   private static final Set<String> OF_SENTINEL =
       Set.of("Server", "Clients", "Stats", "CPU", "Sentinel");
   private static final int RUN_ID_BYTES = 20;
+  private static final double NEARLY_FULL = 0.9;
 
   private final ServerFacts facts;
   private final ClientStatistics clients;
   private final String runId;
+  private final long systemBytes = MemoryQuota.bytes();
   private final Saves saves = new Saves();
   private final AtomicLong peakBytes = new AtomicLong();
 
@@ -75,6 +78,29 @@ public final class InfoReport {
                     .sum()),
             Reply.Bulk.of("dataset.bytes"),
             used));
+  }
+
+  /** The reply of MEMORY DOCTOR. */
+  public Reply memoryAdvice() {
+    MemoryUse memory = facts.memory();
+    String advice;
+    if (memory.limitBytes() == 0) {
+      advice = "There is no maxmemory, so the data can outgrow the memory and be read from disk.";
+    } else if (memory.usedBytes() < NEARLY_FULL * memory.limitBytes()) {
+      advice = "That is well within the maxmemory of " + people(memory.limitBytes()) + ".";
+    } else {
+      advice =
+          "That is at or near the maxmemory of %s, where the policy %s applies."
+              .formatted(people(memory.limitBytes()), memory.policy());
+    }
+    String text =
+        "txt:The process has %s of %s resident. Its copies, backups included, count %s."
+                .formatted(
+                    people(memory.residentBytes()), people(systemBytes), people(memory.usedBytes()))
+            + "\n"
+            + advice
+            + "\n";
+    return new Reply.Scalar(Reply.Scalar.Kind.VERBATIM, text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -190,6 +216,8 @@ public final class InfoReport {
         "used_memory_rss_human:" + people(memory.residentBytes()),
         "used_memory_peak:" + peak,
         "used_memory_peak_human:" + people(peak),
+        "total_system_memory:" + systemBytes,
+        "total_system_memory_human:" + people(systemBytes),
         "maxmemory:" + memory.limitBytes(),
         "maxmemory_human:" + people(memory.limitBytes()),
         "maxmemory_policy:" + memory.policy());

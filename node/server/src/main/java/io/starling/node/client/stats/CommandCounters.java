@@ -23,12 +23,12 @@ public final class CommandCounters {
 
   CommandCounters() {}
 
-  /** Counts calls that took {@code micros} each. */
-  void record(int calls, long micros, boolean inHistogram) {
+  /** Counts calls that took {@code micros} each themselves, and had the same delay. */
+  void record(int calls, long micros, long delayMicros, boolean inHistogram) {
     add(CALLS, calls);
     add(MICROS, calls * micros);
     if (inHistogram) {
-      add(FIRST_BUCKET + bucketOf(micros), calls);
+      add(FIRST_BUCKET + bucketOf(delayMicros), calls);
     }
   }
 

@@ -8,6 +8,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.metrics.LoopMetrics;
+import io.starling.node.routing.ForwardMessage.Took;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.settings.LatencySettings;
 import java.util.Arrays;
@@ -19,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records the commands of one connection, in its event loop.
  *
- * <p>A duration runs from the arrival of the request to the sending of its reply. Calls of one
- * command that arrive and leave together share it, and are recorded as one batch. So a call costs
- * no clock read or allocation, and a delayed pipeline cannot flood the slow log. There are never
- * more batches than unsent replies.
+ * <p>A call's delay runs from the arrival of the request to the sending of its reply. Its own time
+ * is that of its evaluation; one that is too cheap to be timed counts as a microsecond. Such calls
+ * of one command that arrive and leave together are recorded as one batch, and so cost no clock
+ * read or allocation. There are never more batches than unsent replies.
  */
 public final class CommandRecorder {
   private static final int NOT_EXECUTED = -1;
@@ -54,6 +55,10 @@ public final class CommandRecorder {
     private int commandId;
     private long arrivedNanos;
     private int calls;
+
+    /** 0 unless it is one timed call. */
+    private long ownNanos;
+
     private List<byte[]> firstArguments = List.of();
   }
 
@@ -90,22 +95,24 @@ public final class CommandRecorder {
    * @param command null if unknown
    * @param arguments null if the request was refused before evaluation
    * @param reply null if the connection closed first
+   * @param ownNanos 0 if it was not timed
    */
   public void completed(
       @Nullable Command command,
       @Nullable List<byte[]> arguments,
       @Nullable Reply reply,
-      long arrivedNanos) {
+      long arrivedNanos,
+      long ownNanos) {
     if (reply instanceof Reply.Failure failure) {
       if (failure.code() != ErrorCode.CUSTOM || !node.countScriptError(failure.text())) {
         loop.errors(failure.code()).increment();
       }
-      failed(command, arguments, failure.code(), arrivedNanos);
+      failed(command, arguments, failure.code(), arrivedNanos, ownNanos);
     } else if (command != null && arguments != null) {
       if (reply != null) {
         lookups.count(command.id(), arguments, reply);
       }
-      add(command.id(), arguments, arrivedNanos);
+      add(command.id(), arguments, arrivedNanos, ownNanos);
     }
   }
 
@@ -116,7 +123,7 @@ public final class CommandRecorder {
     for (int i = from; i < to; i++) {
       Reply reply = run.reply(i);
       if (joined == null || logsEveryCall || reply instanceof Reply.Failure) {
-        completed(command, run.arguments(i), reply, arrivedNanos);
+        completed(command, run.arguments(i), reply, arrivedNanos, 0);
         joined = reply instanceof Reply.Failure ? null : batchOf(command.id(), arrivedNanos);
       } else {
         lookups.count(run, i, reply);
@@ -129,23 +136,24 @@ public final class CommandRecorder {
       @Nullable Command command,
       @Nullable List<byte[]> arguments,
       ErrorCode code,
-      long arrivedNanos) {
+      long arrivedNanos,
+      long ownNanos) {
     (code == ErrorCode.UNKNOWN ? metrics.unknowns() : metrics.failures()).increment();
 
     if (command != null) {
       loop.of(command.id()).countError(arguments == null || isRejection(code));
     }
     if (command == null || arguments == null || isRejection(code)) {
-      add(NOT_EXECUTED, List.of(), arrivedNanos);
+      add(NOT_EXECUTED, List.of(), arrivedNanos, 0);
     } else {
-      add(command.id(), arguments, arrivedNanos);
+      add(command.id(), arguments, arrivedNanos, ownNanos);
     }
   }
 
-  private void add(int commandId, List<byte[]> arguments, long arrivedNanos) {
-    Batch batch = batchOf(commandId, arrivedNanos);
+  private void add(int commandId, List<byte[]> arguments, long arrivedNanos, long ownNanos) {
+    Batch batch = ownNanos == 0 ? batchOf(commandId, arrivedNanos) : null;
     if (batch == null) {
-      startBatch(commandId, arguments, arrivedNanos);
+      startBatch(commandId, arguments, arrivedNanos, ownNanos);
     } else {
       batch.calls++;
     }
@@ -157,13 +165,13 @@ public final class CommandRecorder {
         i >= 0 && !logsEveryCall && batches[i].arrivedNanos == arrivedNanos;
         i--) {
       if (batches[i].commandId == commandId) {
-        return batches[i];
+        return batches[i].ownNanos == 0 ? batches[i] : null;
       }
     }
     return null;
   }
 
-  private void startBatch(int commandId, List<byte[]> arguments, long arrivedNanos) {
+  private void startBatch(int commandId, List<byte[]> arguments, long arrivedNanos, long ownNanos) {
     if (batchCount == batches.length) {
       batches = Arrays.copyOf(batches, 2 * batchCount);
       for (int i = batchCount; i < batches.length; i++) {
@@ -174,11 +182,12 @@ public final class CommandRecorder {
     batch.commandId = commandId;
     batch.arrivedNanos = arrivedNanos;
     batch.calls = 1;
+    batch.ownNanos = ownNanos;
     batch.firstArguments = arguments;
     logsEveryCall = client.settings().slowMicros() == 0;
   }
 
-  /** Ends the duration of every request completed since the last call. */
+  /** Ends the delay of every request completed since the last call. */
   public void flush(long nowNanos) {
     lookups.drainTo(loop);
     for (int i = 0; i < batchCount; i++) {
@@ -198,13 +207,18 @@ public final class CommandRecorder {
 
   private void record(Batch batch, long micros) {
     LatencySettings settings = client.settings();
-    loop.of(batch.commandId).record(batch.calls, micros, settings.tracking());
+    long ownMicros = Math.max(1, batch.ownNanos / NANOS_PER_MICRO);
+    loop.of(batch.commandId).record(batch.calls, ownMicros, micros, settings.tracking());
+    if (batch.ownNanos >= Took.NANOS_MIN) {
+      Command command = CommandTable.byId().get(batch.commandId);
+      node.expenses().add(command, batch.firstArguments, client, batch.ownNanos);
+    }
     if (settings.slowMicros() >= 0
-        && micros >= settings.slowMicros()
+        && ownMicros >= settings.slowMicros()
         && !CommandTable.byId().get(batch.commandId).is(CommandFlag.SKIP_SLOWLOG)) {
       List<byte[]> shown =
           Redaction.apply(CommandTable.byId().get(batch.commandId), batch.firstArguments);
-      node.slowLog().add(shown, micros, client);
+      node.slowLog().add(shown, ownMicros, client);
     }
     if (settings.spikeMillis() > 0 && micros / MICROS_PER_MILLI >= settings.spikeMillis()) {
       boolean fast = CommandTable.byId().get(batch.commandId).is(CommandFlag.FAST);

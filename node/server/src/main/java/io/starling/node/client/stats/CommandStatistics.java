@@ -33,6 +33,7 @@ public final class CommandStatistics {
   private final LongSupplier nanoTime;
   private final SlowLog slowLog;
   private final MonitorFeed monitors;
+  private final Expenses expenses;
 
   /** Replaced, never changed. */
   private volatile Map<Executor, LoopStatistics> loops = new LinkedHashMap<>();
@@ -41,6 +42,7 @@ public final class CommandStatistics {
     this.wallClock = wallClock;
     this.nanoTime = nanoTime;
     this.slowLog = new SlowLog(wallClock);
+    this.expenses = new Expenses(nanoTime);
     this.monitors = new MonitorFeed(wallClock);
   }
 
@@ -140,6 +142,10 @@ public final class CommandStatistics {
 
   public SlowLog slowLog() {
     return slowLog;
+  }
+
+  public Expenses expenses() {
+    return expenses;
   }
 
   public LatencySpikes spikes() {

@@ -10,6 +10,7 @@ import io.starling.node.client.connection.QueuedDispatch;
 import io.starling.node.client.connection.ReadTracking;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.ForeignKey;
 import io.starling.node.command.argument.Limits;
@@ -68,6 +69,11 @@ final class Execution implements ReplyReceiver {
   private @Nullable ReplyBuffer merged;
 
   private long localReplyBytes;
+
+  /** The segments time the transaction as a whole. The commands that are not FAST share that. */
+  private long ownNanos;
+
+  private int sharers;
   private int planned;
   private int announced;
   private int started;
@@ -157,13 +163,15 @@ final class Execution implements ReplyReceiver {
   }
 
   private byte plan(Command command, List<byte[]> arguments) {
-    List<byte[]> rewritten = request == null ? arguments : dispatch.rewrite(command, arguments);
+    List<byte[]> rewritten =
+        request == null ? arguments : dispatch.rewrite(queue, command, arguments);
     boolean selects = command.has(Trait.SELECT);
     if (request == null
         || !NestedCommands.EVALUATOR.supports(command)
         || (selects && connection.mode() == PortMode.CLUSTER)) {
       return LOCAL;
     }
+    sharers += command.is(CommandFlag.FAST) ? 0 : 1;
     request.add(planned, command, arguments, rewritten);
     return (byte) (selects ? REMOTE | LOCAL : REMOTE);
   }
@@ -282,6 +290,12 @@ final class Execution implements ReplyReceiver {
   }
 
   @Override
+  public void took(long nanos) {
+    ownNanos += nanos;
+    receiver.took(nanos);
+  }
+
+  @Override
   public boolean reserve(long replyBytes) {
     return receiver.reserve(replyBytes);
   }
@@ -346,6 +360,7 @@ final class Execution implements ReplyReceiver {
     if (merged != null) {
       merged.add(reply);
     }
-    dispatch.completed(command, arguments, reply, arrivedNanos);
+    boolean shares = (steps[completed - 1] & REMOTE) != 0 && !command.is(CommandFlag.FAST);
+    dispatch.completed(command, arguments, reply, arrivedNanos, shares ? ownNanos / sharers : 0);
   }
 }

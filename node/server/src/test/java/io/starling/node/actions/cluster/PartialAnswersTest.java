@@ -131,8 +131,9 @@ class PartialAnswersTest {
     ClusterHotKeys.Report keys =
         ClusterHotKeys.merge(
             List.of(
-                new HotKeysReport("a", List.of(rising, new HotKeyReport("moved", 0, 10, 0, 95, 1))),
-                new HotKeysReport("b", List.of(new HotKeyReport("moved", 0, 90, 0, 5, 1)))));
+                new HotKeysReport(
+                    "a", List.of(rising, new HotKeyReport("moved", 0, 10, 0, 95, 1)), null),
+                new HotKeysReport("b", List.of(new HotKeyReport("moved", 0, 90, 0, 5, 1)), null)));
     assertEquals(List.of(new HotKeyReport("moved", 0, 100, 0, 100, 1), rising), keys.hot());
     assertEquals(List.of(rising), keys.trending());
   }

@@ -43,19 +43,21 @@ class CommandRecorderTest implements CommandRecorder.Client {
 
   private void pipeline(int calls, long micros) {
     for (int i = 0; i < calls; i++) {
-      recorder.completed(GET, REQUEST, Reply.NIL, 0);
+      recorder.completed(GET, REQUEST, Reply.NIL, 0, 0);
     }
     recorder.flush(micros * 1_000);
   }
 
   @Test
-  void aSlowPipelineCountsEveryCallAndIsLoggedOnce() {
-    pipeline(1, 9_999);
-    assertEquals(0, statistics.slowLog().size());
-    pipeline(50, 10_000);
+  void theSlowLogAndUsecHaveACallsOwnTimeAndTheHistogramItsDelay() {
+    recorder.completed(GET, REQUEST, Reply.NIL, 0, 9_999_000);
+    recorder.completed(GET, REQUEST, Reply.NIL, 0, 10_000_000);
+    pipeline(50, 32_768);
+
     assertEquals(1, statistics.slowLog().size());
-    assertEquals(51, statistics.commands().get(GET).calls());
-    assertEquals(509_999, statistics.commands().get(GET).micros());
+    assertEquals(52, statistics.commands().get(GET).calls());
+    assertEquals(20_049, statistics.commands().get(GET).micros());
+    assertEquals(Map.of(32_768L, 52L), statistics.commands().get(GET).histogram());
   }
 
   @Test
@@ -72,7 +74,7 @@ class CommandRecorderTest implements CommandRecorder.Client {
   void aBucketBoundIsAtMostAnEighthTooHigh() {
     for (long micros = 1; micros <= 1 << 30; micros += 1 + micros / 50) {
       CommandCounters counters = new CommandCounters();
-      counters.record(1, micros, true);
+      counters.record(1, 1, micros, true);
       long bound = counters.histogram().firstKey();
       assertTrue(bound >= micros && bound <= micros * 9 / 8, micros + " in " + bound);
     }
