@@ -109,10 +109,10 @@ class WarmUpTest {
     world.loopCounts.put(id(1), 1);
     world.compilerCpu = 0.4;
     rolesAfter(100);
-    assertEquals(33, warmUp.rolesMax(id(1)));
+    assertEquals(28, warmUp.rolesMax(id(1)), "the last step below half");
 
     world.compilerCpu = 0;
-    rolesAfter(7);
+    rolesAfter(8);
     assertFalse(warmUp.isWarming(id(1)));
   }
 
