@@ -9,7 +9,10 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -48,6 +51,7 @@ public final class AdmissionQueue {
   static final long TURN_NANOS = 25_000_000;
 
   private static final int RECENT_EDITS_MAX = 4;
+  private static final int HEAVY_MAX = 4_096;
 
   /** The rest of the event loop. */
   public interface Loop {
@@ -85,6 +89,9 @@ public final class AdmissionQueue {
 
   /** In the order of their next chance. */
   private final LinkedHashMap<Source, ArrayDeque<Delayed>> delayed = new LinkedHashMap<>();
+
+  /** The connections whose delayed requests have done measured work, since the queue was empty. */
+  private final LinkedHashSet<Source> heavy = new LinkedHashSet<>();
 
   private long turnBytes;
 
@@ -296,15 +303,24 @@ public final class AdmissionQueue {
     }
   }
 
-  /** Renews the budget and admits delayed requests; a connection that was served goes last. */
+  /**
+   * Renews the budget and admits delayed requests. A connection that was served goes last. After a
+   * turn of long requests, those that have sent none go first, so they wait for one turn only.
+   */
   public void nextTurn(Now now) {
+    List<Source> sources = new ArrayList<>(delayed.keySet());
+    if (sources.isEmpty()) {
+      heavy.clear();
+    } else if (isPacing()) {
+      sources.sort(Comparator.comparing(heavy::contains));
+    }
     turnScheduled = false;
     charged = false;
     turnBytes = 0;
     workUnits = Math.max(0, workUnits - TURN_WORK_UNITS);
     inFlightContended = false;
     try {
-      for (Source source : List.copyOf(delayed.keySet())) {
+      for (Source source : sources) {
         admitFrom(source, Objects.requireNonNull(delayed.get(source)), now);
       }
     } finally {
@@ -316,6 +332,7 @@ public final class AdmissionQueue {
 
   private void admitFrom(Source source, ArrayDeque<Delayed> requests, Now now) {
     int before = requests.size();
+    long workBefore = workUnits;
     while (!requests.isEmpty() && turnBytes < TURN_BYTES) {
       // Removed first: a request that throws must not be evaluated again.
       Delayed next = requests.removeFirst();
@@ -324,6 +341,12 @@ public final class AdmissionQueue {
         break;
       }
       turnBytes += SMALL_REQUEST_BYTES;
+    }
+    if (workUnits > workBefore) {
+      heavy.addLast(source);
+      if (heavy.size() > HEAVY_MAX) {
+        heavy.removeFirst();
+      }
     }
     if (requests.isEmpty()) {
       delayed.remove(source);

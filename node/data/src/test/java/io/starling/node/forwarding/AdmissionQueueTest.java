@@ -58,6 +58,9 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
   @Override
   public void serve(SegmentRequest request, ReplyReceiver receiver, Now now) {
     served.add(request);
+    if (new String(request.arguments().getFirst(), US_ASCII).equals("BITCOUNT")) {
+      queue.charge(AdmissionQueue.TURN_WORK_UNITS, 0);
+    }
     unanswered.add(receiver);
   }
 
@@ -226,6 +229,20 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
     turns(1);
     assertEquals(List.of(1L), connectionsServed());
     assertFalse(queue.isOverrun());
+  }
+
+  @Test
+  void aCheapRequestWaitsForOneTurnOfManyClientsWithLongOnes() {
+    for (long connection = 1; connection <= 20; connection++) {
+      offer(request(connection, "BITCOUNT bits"));
+      offer(request(connection, "BITCOUNT bits"));
+      offer(request(connection, "BITCOUNT bits"));
+    }
+    turns(20);
+    offer(request(99, "SET small 1"));
+    turns(1);
+
+    assertEquals(List.of(99L, 1L), connectionsServed().subList(21, 23));
   }
 
   @Test
