@@ -9,6 +9,7 @@ import io.starling.chaos.harness.faults.State;
 import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
 import io.starling.chaos.scenario.clients.ClientsCommand;
+import io.starling.chaos.scenario.endurance.EnduranceCommand;
 import io.starling.chaos.scenario.hotspot.HotSpotCommand;
 import io.starling.chaos.scenario.rebalance.RebalanceCommand;
 import io.starling.chaos.scenario.scaling.ReplayCommand;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Option;
     name = "chaos",
     subcommands = {
       ClientsCommand.class,
+      EnduranceCommand.class,
       HotSpotCommand.class,
       RebalanceCommand.class,
       ReplayCommand.class,
