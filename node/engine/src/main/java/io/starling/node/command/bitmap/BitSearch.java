@@ -38,9 +38,9 @@ final class BitSearch {
     }
 
     /** Whole words from an offset in the range on. */
-    ByteBuffer block(StringValue value, long offset) {
+    byte[] block(StringValue value, long offset) {
       int words = (int) Math.min(WORDS_PER_BLOCK, (last - offset) / Long.SIZE + 1);
-      return ByteBuffer.wrap(value.read(Bits.byteOf(offset), words * Long.BYTES));
+      return value.read(Bits.byteOf(offset), words * Long.BYTES);
     }
   }
 
@@ -100,12 +100,13 @@ final class BitSearch {
     long ones = 0;
     long at = skipHole(value, range.first());
     while (at <= range.last()) {
-      ByteBuffer block = range.block(value, at);
+      byte[] bytes = range.block(value, at);
+      ByteBuffer block = ByteBuffer.wrap(bytes);
       int lastByte = block.capacity() - Long.BYTES;
       long lastAt = at + (long) lastByte * Byte.SIZE;
       ones += Long.bitCount(range.mask(block.getLong(0), at));
       if (lastByte > 0) {
-        ones += onesIn(block.array(), Long.BYTES, lastByte);
+        ones += onesIn(bytes, Long.BYTES, lastByte);
         ones += Long.bitCount(range.mask(block.getLong(lastByte), lastAt));
       }
       at = skipHole(value, lastAt + Long.SIZE);
@@ -124,7 +125,8 @@ final class BitSearch {
   private static long find(StringValue value, Range range, boolean one) {
     long at = range.first() - range.first() % Byte.SIZE;
     while (at <= range.last()) {
-      for (ByteBuffer block = range.block(value, at); block.hasRemaining(); at += Long.SIZE) {
+      ByteBuffer block = ByteBuffer.wrap(range.block(value, at));
+      for (; block.hasRemaining(); at += Long.SIZE) {
         long matches = range.mask(one ? block.getLong() : ~block.getLong(), at);
         if (matches != 0) {
           return at + Long.numberOfLeadingZeros(matches);

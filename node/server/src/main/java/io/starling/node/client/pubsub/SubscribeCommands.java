@@ -17,10 +17,11 @@ import io.starling.node.pubsub.SubscriptionKind;
 import io.starling.node.pubsub.Subscriptions;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.HashSlot;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,8 @@ final class SubscribeCommands implements ConnectionExtension {
 
   private final Broker ofApplications;
   private final Broker ofSentinel;
-  private final Map<TaskLoop, DeliveryLine> lines = new ConcurrentHashMap<>();
+  private final Map<TaskLoop, DeliveryLine> lines =
+      Collections.synchronizedMap(new LinkedHashMap<>());
   private final AtomicInteger subscribers = new AtomicInteger();
 
   SubscribeCommands(Broker ofApplications, Broker ofSentinel) {

@@ -94,7 +94,7 @@ final class CatalogLog {
 
   private static int checksum(ByteBuffer bytes, int from, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.array(), from, length);
+    crc.update(bytes.slice(from, length));
     return (int) crc.getValue();
   }
 }
