@@ -26,6 +26,7 @@ class CommandNamesTest {
           "CommandErrors",
           "CommandSections",
           "Denial",
+          "Expenses",
           "ForeignKey",
           "NestedCommands",
           "RequestSizes",
