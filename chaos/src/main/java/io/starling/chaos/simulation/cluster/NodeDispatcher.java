@@ -151,7 +151,7 @@ public final class NodeDispatcher implements DispatcherHost {
             answer -> {
               if (Outgrown.is(answer)
                   && Objects.requireNonNull(request.command()).runsAgainAsItIs()) {
-                runLarge(request, reply::receive);
+                runLarge(request, reply);
               } else {
                 reply.receive(answer);
               }
