@@ -37,7 +37,7 @@ public final class KnownSeeds {
           UNAPPLIED_DELTA,
           FALSE_FAILURE ->
           OptionalLong.of(5);
-      case REORDERED_QUEUE, UNGROUPED_TAG, SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(6);
+      case REORDERED_QUEUE, UNGROUPED_TAG -> OptionalLong.of(6);
       case REPEATED_REQUEST, SUSPECT_LEASE_READ -> OptionalLong.of(8);
       case EARLY_HANDOVER, EXPIRED_STAGED_FILE, IGNORED_RECEIPT -> OptionalLong.of(9);
       case HALVED_DEADLINE -> OptionalLong.of(10);
@@ -50,12 +50,13 @@ public final class KnownSeeds {
       case OUTDATED_FLUSH -> OptionalLong.of(30);
       case SEPARATE_EXPIRY -> OptionalLong.of(34);
       case WORD_OF_ANOTHER, UNRENEWED_WAIT -> OptionalLong.of(37);
-      case UNSYNCED_SWITCH -> OptionalLong.of(38);
+      case UNSYNCED_SWITCH -> OptionalLong.of(317);
       case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE -> OptionalLong.of(39);
       case STALE_READ -> OptionalLong.of(49);
       case FORGOTTEN_CLOCK -> OptionalLong.of(56);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
       case FORGOTTEN_MOVE -> OptionalLong.of(67);
+      case SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(93);
       case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(96);
       case INCOMPLETE_SOURCE -> OptionalLong.of(123);
       case DECIDED_ALONE -> OptionalLong.of(144);

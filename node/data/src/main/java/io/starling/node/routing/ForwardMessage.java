@@ -36,8 +36,8 @@ public sealed interface ForwardMessage {
 
   /** The CPU time of an evaluation, ahead of its answer. From feature level 5. */
   record Took(long id, long nanos) implements ForwardMessage {
-    /** The message costs about a tenth of this. */
-    public static final long NANOS_MIN = 50_000;
+    /** The message costs about a twentieth of this. */
+    public static final long NANOS_MIN = 100_000;
   }
 
   /**

@@ -13,6 +13,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.AdmissionQueue;
 import io.starling.node.load.EvaluationTimer;
+import io.starling.node.routing.ForwardMessage.Took;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
@@ -115,8 +116,12 @@ final class LoopServices extends NodeCommandServices {
 
   @Override
   public void evaluated(int segment, @Nullable Command command, long units, long began) {
-    evaluationNanos =
-        units >= EvaluationTimer.UNITS_MIN ? timer.end(segment, command, units, began) : 0;
+    evaluationNanos = 0;
+    if (units >= EvaluationTimer.UNITS_MIN) {
+      long nanos = timer.end(segment, command, units, began);
+      // Little work that took long met code that is not compiled yet, and is worth no message.
+      evaluationNanos = units < REPORTED_UNITS_MIN ? Math.min(nanos, Took.NANOS_MIN - 1) : nanos;
+    }
     worked(units);
   }
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "%nEach node samples one command in sixteen. Rates cover the last ten seconds.",
       "SHARE is the key's share of its segment's commands. TREND compares with the last"
           + " five minutes.",
-      "CPU MS/S is the time of calls that took 50 microseconds or more, over about a minute."
+      "CPU MS/S is the time of calls that took 100 microseconds or more, over about a minute."
     },
     footer = {
       "%nExamples:",
