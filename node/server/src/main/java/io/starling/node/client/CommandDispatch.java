@@ -285,7 +285,7 @@ public final class CommandDispatch {
             && !command.has(Trait.EXEC);
     long began = timed ? connection.nanoTime() : 0;
     evaluator.run(connection, arguments, reply);
-    if (timed && reply.ownNanos() == 0) {
+    if (timed && reply.reply() != null && reply.ownNanos() == 0) {
       reply.took(connection.nanoTime() - began);
     }
   }
