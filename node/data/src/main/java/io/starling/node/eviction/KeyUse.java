@@ -30,8 +30,7 @@ final class KeyUse {
   /**
    * The sketches of a node get at most about a quarter of its heap. Keys share cells beyond that.
    */
-  private static final long KEYS_MAX =
-      Runtime.getRuntime().maxMemory() / 4 / AccessSketch.bytesOf(2);
+  private static final int HEAP_DIVISOR = 4;
 
   private static final long KEYS_IF_ASKED = 1 << 18;
 
@@ -65,8 +64,8 @@ final class KeyUse {
     for (EvictableSegment segment : segments) {
       led += segment.isPrimary() ? keyCount(segment) : 0;
     }
-    long keysMax =
-        Math.min(KEYS_MAX / quota.loopCount(), forPolicy ? Long.MAX_VALUE : KEYS_IF_ASKED);
+    long keysInHeap = quota.heapBytes() / HEAP_DIVISOR / AccessSketch.bytesOf(2);
+    long keysMax = Math.min(keysInHeap, forPolicy ? Long.MAX_VALUE : KEYS_IF_ASKED);
     double scale = Math.min(1, (double) keysMax / Math.max(1, led));
     long cellsLeft = CELLS_PER_TICK;
     for (EvictableSegment segment : segments) {

@@ -104,6 +104,11 @@ public final class LoopQuota {
     return node.loopCount();
   }
 
+  /** This loop's share of the node's heap. */
+  public long heapBytes() {
+    return node.heapBytes() / loopCount();
+  }
+
   /** Whether a backup has room for writes that need memory. */
   public boolean hasRoomForBackup() {
     long excess = node.excessBytes();

@@ -17,13 +17,20 @@ public final class NodeQuota {
 
   private final AtomicReference<MemoryLimit> limit;
   private final AtomicLongArray counters;
+  private final long heapBytes;
   private volatile boolean diskShort;
   private volatile boolean evictionSuspended;
+
+  /** A quota with an unlimited heap. */
+  public NodeQuota(int loopCount, MemoryLimit limit) {
+    this(loopCount, limit, Long.MAX_VALUE);
+  }
 
   /**
    * @param loopCount loops of the node, at least 1
    */
-  public NodeQuota(int loopCount, MemoryLimit limit) {
+  public NodeQuota(int loopCount, MemoryLimit limit, long heapBytes) {
+    this.heapBytes = heapBytes;
     this.counters = new AtomicLongArray(STRIDE * loopCount);
     this.limit = new AtomicReference<>(limit);
   }
@@ -46,6 +53,10 @@ public final class NodeQuota {
   /** Bytes that the entries of all copies of this node take; a few milliseconds old at most. */
   public long usedBytes() {
     return sum(USED);
+  }
+
+  long heapBytes() {
+    return heapBytes;
   }
 
   long excessBytes() {

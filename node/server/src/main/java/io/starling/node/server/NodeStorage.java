@@ -2,6 +2,7 @@ package io.starling.node.server;
 
 import io.starling.node.disk.DataDisk;
 import io.starling.node.disk.DataDisk.DiskContext;
+import io.starling.node.heap.HeapSize;
 import io.starling.node.loop.TurningLoops;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.quota.NodeQuota;
@@ -25,7 +26,8 @@ record NodeStorage(DataDisk disk, NodeQuota quota, TurningLoops loops) {
     NodeQuota quota =
         new NodeQuota(
             settings.process().loops(),
-            new MemoryLimit(settings.memory().maxmemoryBytes(), settings.memory().policy()));
+            new MemoryLimit(settings.memory().maxmemoryBytes(), settings.memory().policy()),
+            HeapSize.ofProcess().heapBytes());
     for (ExclusionMarker marker : ExclusionMarker.values()) {
       marker.requireAbsent(settings.data().directory());
     }
