@@ -12,8 +12,10 @@ import unpipelined
 ROUND_TRIPS_MAX = {"forwarded SET": 1.5, "100 pipelined SET": 2.5, "KEYS": 15, "SCAN": 15}
 BYTES_MAX = {"SET": 480, "EXPIRE": 250, "HINCRBY": 220, "RPUSH": 580, "ZADD": 680}
 
-ROUND_TRIP_SECONDS = 0.04
-TIMINGS = 3
+# What the relay adds to a request, if that takes as many round trips as its ceiling.
+DELAY_SECONDS = 0.25
+ROUND_TRIP_SECONDS_MIN = 0.04
+TIMINGS = 5
 KEYS = 300
 PASSES = 5
 ELEMENTS = 200
@@ -25,18 +27,18 @@ def pipeline(connection, commands):
         connection.skip_reply()
 
 
-def count_round_trips(connection, relay, commands):
+def count_round_trips(connection, relay, commands, ceiling):
     """The time that the relay's delay adds. Other work on the machine can only add more."""
-    def shortest(delay):
+    def timed(delay):
         relay.round_trip_seconds = delay
-        times = []
-        for _ in range(TIMINGS):
-            begin = time.monotonic()
-            pipeline(connection, commands)
-            times.append(time.monotonic() - begin)
-        return min(times)
+        begin = time.monotonic()
+        pipeline(connection, commands)
+        return time.monotonic() - begin
 
-    return (shortest(ROUND_TRIP_SECONDS) - shortest(0)) / ROUND_TRIP_SECONDS
+    round_trip = max(ROUND_TRIP_SECONDS_MIN, DELAY_SECONDS / ceiling)
+    # In turn, since the nodes get faster as they compile.
+    delayed, direct = zip(*((timed(round_trip), timed(0)) for _ in range(TIMINGS)))
+    return (min(delayed) - min(direct)) / round_trip
 
 
 def round_trips(connection, relay, remote_key):
@@ -46,7 +48,7 @@ def round_trips(connection, relay, remote_key):
         "KEYS": ["KEYS 1?"],
         "SCAN": ["SCAN 0 MATCH 1? COUNT 10000"],
     }
-    return {name: count_round_trips(connection, relay, commands)
+    return {name: count_round_trips(connection, relay, commands, ROUND_TRIPS_MAX[name])
             for name, commands in requests.items()}
 
 

@@ -14,6 +14,9 @@ final class Deadlines {
 
   private long[] earliestByRank = {};
 
+  /** A lower bound of all leaves, so that they are searched only if one may be due. */
+  private long earliest = Long.MAX_VALUE;
+
   void add(long keyHash, long expireAtMillis) {
     if (expireAtMillis == EntryHeader.NEVER) {
       return;
@@ -24,6 +27,7 @@ final class Deadlines {
     }
     int rank = ScanOrder.rankOf(ScanOrder.leafOf(keyHash));
     earliestByRank[rank] = Math.min(earliestByRank[rank], expireAtMillis);
+    earliest = Math.min(earliest, expireAtMillis);
   }
 
   /** Forgets the bounds of leaves whose entries are about to be added again. */
@@ -37,17 +41,24 @@ final class Deadlines {
   void forget(int fromRank, int endRank) {
     if (earliestByRank.length > 0) {
       Arrays.fill(earliestByRank, fromRank, endRank, UNKNOWN);
+      earliest = Math.min(earliest, UNKNOWN);
     }
   }
 
   /** The first rank from this one on, wrapping around, that may hold an expired key; or -1. */
   int nextDue(int fromRank, long wallMillis) {
+    if (earliest > wallMillis) {
+      return -1;
+    }
+    long lowest = Long.MAX_VALUE;
     for (int i = 0; i < earliestByRank.length; i++) {
       int rank = (fromRank + i) % ScanOrder.LEAF_COUNT;
       if (earliestByRank[rank] <= wallMillis) {
         return rank;
       }
+      lowest = Math.min(lowest, earliestByRank[rank]);
     }
+    earliest = lowest;
     return -1;
   }
 }

@@ -83,11 +83,9 @@ final class TransitionCounts<T> {
     });
     pairs.letSecondPass();
     total = decayed(total);
-    for (int i = 0; i < BUCKETS; i++) {
-      asFirst[i] = decayed(asFirst[i]);
-      asSecond[i] = decayed(asSecond[i]);
-      controls[i] = decayed(controls[i]);
-    }
+    decay(asFirst);
+    decay(asSecond);
+    decay(controls);
     return List.copyOf(found);
   }
 
@@ -98,6 +96,14 @@ final class TransitionCounts<T> {
     return count >= SHARE_MIN * possible
         && count - chance > STANDARD_DEVIATIONS_MIN * Math.sqrt(count + chance)
         && count * (possible - chance) >= ODDS_RATIO_MIN * chance * (possible - count);
+  }
+
+  private static void decay(double[] counts) {
+    for (int i = 0; i < counts.length; i++) {
+      if (counts[i] != 0) {
+        counts[i] = decayed(counts[i]);
+      }
+    }
   }
 
   private static double decayed(double count) {

@@ -163,6 +163,7 @@ final class FollowerAppends {
       long bytesBefore = copy.usedBytes();
       long position = version.isAfter(equalThrough) ? copy.apply(write) : copy.lastPosition();
       order.applied(version);
+      context.schedule().written(append.segment());
       if (member) {
         context.quota().changed(copy.usedBytes() - bytesBefore);
         reportIfFull(append);

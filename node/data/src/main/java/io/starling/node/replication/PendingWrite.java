@@ -21,6 +21,7 @@ final class PendingWrite {
   private long holders;
   private long counted;
   private boolean committed;
+  private boolean hasDelta;
   private long sentAtNanos;
   private final long createdAtNanos;
   private final int writes;
@@ -48,6 +49,15 @@ final class PendingWrite {
 
   void follows(Version predecessor) {
     after = predecessor;
+  }
+
+  /** Whether a recipient got it as a delta. */
+  boolean hasDelta() {
+    return hasDelta;
+  }
+
+  void sentAsDelta() {
+    hasDelta = true;
   }
 
   long sequence() {

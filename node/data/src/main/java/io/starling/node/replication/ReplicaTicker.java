@@ -77,8 +77,12 @@ public final class ReplicaTicker {
   private void finishTick(List<Replica> replicas, List<Replica> due) {
     for (Replica replica : due) {
       int segment = replica.segment();
-      measure(segment, replica.copy(), replica.isMember());
-      if (!schedule.skips(segment)) {
+      boolean ticked = !schedule.skips(segment);
+      // Without a tick, only a write changes a copy.
+      if (schedule.takeWritten(segment) || ticked) {
+        measure(segment, replica.copy(), replica.isMember());
+      }
+      if (ticked) {
         reschedule(segment, replica);
       }
     }

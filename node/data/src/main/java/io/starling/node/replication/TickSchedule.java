@@ -33,6 +33,7 @@ public final class TickSchedule {
   private final BitSet known = new BitSet();
   private final BitSet active = new BitSet();
   private final BitSet hadInput = new BitSet();
+  private final BitSet written = new BitSet();
   private final BitSet steady = new BitSet();
   private final BitSet changed = new BitSet();
   private final BitSet primaries = new BitSet();
@@ -136,6 +137,18 @@ public final class TickSchedule {
     boolean had = hadInput.get(segment);
     hadInput.clear(segment);
     return had;
+  }
+
+  /** Must accompany every write to the copy of a steady replica. */
+  void written(int segment) {
+    written.set(segment);
+  }
+
+  /** Whether a copy was written to since the previous call. */
+  boolean takeWritten(int segment) {
+    boolean was = written.get(segment);
+    written.clear(segment);
+    return was;
   }
 
   void quiesce(int segment) {

@@ -24,6 +24,9 @@ final class WriteDelivery {
   /** What each byte of a write adds to the time that its answer may take: 10 MB/s. */
   private static final long NANOS_PER_BYTE = 100;
 
+  /** Below this, resending a write in vain costs less than asking whether its delta was lost. */
+  private static final long COSTLY_RESEND_BYTES = 1 << 10;
+
   private static final int CONGESTION_LEASES = 10;
   private static final int SAMPLED_WRITES = 16;
   private static final long SAMPLED_BYTES = 4 << 10;
@@ -88,6 +91,7 @@ final class WriteDelivery {
       FollowerProgress follower = all.get(i);
       if (delta != null && follower.takesDeltas()) {
         bytes += delta.size();
+        write.sentAsDelta();
         output.send(
             follower.node(),
             new AppendDelta(append.segment(), append.epoch(), write.sequence(), delta));
@@ -128,7 +132,10 @@ final class WriteDelivery {
     pending.forEach(write -> {
       if (write.bytes() > context.settings().sync().frameBytes()
           || context.backlog().throttles(write)) {
-        resendIfLost(write);
+        // If it had come, it would be synced and answered by then.
+        resendIfLost(write, resendAfterNanos());
+      } else if (write.hasDelta() && write.bytes() > COSTLY_RESEND_BYTES) {
+        resendIfLost(write, 0);
       } else if (isOverdue(write)) {
         write.sentAgain(context.nanos());
         lacking(write).forEach(each -> context.output().send(each.node(), append(write)));
@@ -138,9 +145,12 @@ final class WriteDelivery {
 
   /**
    * A large write is late when loops or links have too much to do. Sent again then, it would have
-   * all that follows come late as well, and be sent again in turn.
+   * all that follows come late as well, and be sent again in turn. A resend is always whole, so
+   * that of a late delta would also cost many times its bytes.
+   *
+   * @param graceNanos how long to wait after the recipient has read past the write
    */
-  private void resendIfLost(PendingWrite write) {
+  private void resendIfLost(PendingWrite write, long graceNanos) {
     long sentAt = write.sentAtNanos();
     if (context.nanos() - sentAt <= resendAfterNanos()) {
       return;
@@ -152,8 +162,7 @@ final class WriteDelivery {
         lossProbe
             .ask(context.random(), context.nanos(), resendAfterNanos())
             .ifPresent(number -> context.output().send(follower.node(), question(number)));
-      } else if (overdue && context.nanos() - lossProbe.answeredAtNanos() >= resendAfterNanos()) {
-        // If it had come, it would be synced and answered by now.
+      } else if (overdue && context.nanos() - lossProbe.answeredAtNanos() >= graceNanos) {
         write.sentAgain(context.nanos());
         context.output().send(follower.node(), append(write));
       }

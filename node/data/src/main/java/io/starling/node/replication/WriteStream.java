@@ -403,6 +403,7 @@ final class WriteStream implements RemovalWriter {
     long garbageBefore = census.garbageBytes();
     long bytesBefore = copy.usedBytes();
     long position = copy.apply(write);
+    context.schedule().written(replica.segment());
     LoopQuota quota = context.quota();
     quota.changed(copy.usedBytes() - bytesBefore);
     quota.garbageChanged(census.garbageBytes() - garbageBefore);

@@ -112,4 +112,27 @@ class DeltaReplicationTest implements CommandServices {
     assertEquals(1, sentToC("APPEND log 4", AppendDelta.class).size());
     assertCopiesAreEqual();
   }
+
+  @Test
+  void aLateDeltaIsNotSentAgainWhole() {
+    start(FeatureLevel.LATEST);
+    ensemble.hold("a>c");
+    ensemble.submit('a', "EXPIRE session 100");
+    ensemble.pass(400);
+
+    assertEquals(List.of(), ensemble.onTheWay("a>c", Append.class));
+    ensemble.release("a>c");
+    assertCopiesAreEqual();
+  }
+
+  @Test
+  void aLostDeltaIsSentAgain() {
+    start(FeatureLevel.LATEST);
+    ensemble.cutOff('c');
+    ensemble.submit('a', "EXPIRE session 100");
+    ensemble.mend();
+    ensemble.pass(800);
+
+    assertCopiesAreEqual();
+  }
 }

@@ -56,6 +56,9 @@ public record Command(
     @Nullable Shortcut shortcut,
     List<Command> subcommands,
     int id) {
+  private static final long SCRIPT = CommandFlags.bit(CommandFlag.NO_MANDATORY_KEYS);
+  private static final long READ_ONLY = CommandFlags.bit(CommandFlag.READONLY);
+
   /**
    * What COMMAND and HELP tell clients.
    *
@@ -70,12 +73,14 @@ public record Command(
     return arity < 0 ? argumentCount >= -arity : argumentCount == arity;
   }
 
+  @SuppressWarnings("EnumOrdinal") // The mask is neither stored nor sent.
   public boolean is(CommandFlag flag) {
-    return flags.has(flag);
+    return (flags.mask >>> flag.ordinal() & 1) != 0;
   }
 
+  @SuppressWarnings("EnumOrdinal") // As above.
   public boolean has(Trait trait) {
-    return (traitBits & trait.bit()) != 0;
+    return (traitBits >>> trait.ordinal() & 1) != 0;
   }
 
   /** The size of the largest write that it may make. */
@@ -101,7 +106,7 @@ public record Command(
 
   /** Whether it runs a script that may write. As in Redis, such a row lacks the flag WRITE. */
   public boolean isWritingScript() {
-    return is(CommandFlag.NO_MANDATORY_KEYS) && !is(CommandFlag.READONLY);
+    return (flags.mask & (SCRIPT | READ_ONLY)) == SCRIPT;
   }
 
   /** Whether it has subcommands. */

@@ -31,7 +31,7 @@ public final class CommandFlags extends AbstractSet<CommandFlag> {
   /** Allowed in every state of the node. */
   public static final CommandFlags ANY_TIME = flags(LOADING, STALE);
 
-  private final long mask;
+  final long mask;
 
   private CommandFlags(long mask) {
     this.mask = mask;
@@ -51,13 +51,12 @@ public final class CommandFlags extends AbstractSet<CommandFlag> {
   }
 
   @SuppressWarnings("EnumOrdinal") // The mask is neither stored nor sent.
-  private static long bit(CommandFlag flag) {
+  static long bit(CommandFlag flag) {
     return 1L << flag.ordinal();
   }
 
-  @SuppressWarnings("EnumOrdinal") // As above.
   boolean has(CommandFlag flag) {
-    return (mask >>> flag.ordinal() & 1) != 0;
+    return (mask & bit(flag)) != 0;
   }
 
   @Override

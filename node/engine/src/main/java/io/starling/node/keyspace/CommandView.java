@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandView implements SegmentView {
   private final ViewSource source;
+  private final CommandServices services;
+  private final RequestBudget budget;
   private final Overlay entries;
+  private final ChangeSet changes;
   private final Heads heads;
   private @Nullable PrimaryState primary;
   private KeyGuard guard = KeyGuard.NONE;
@@ -58,11 +61,10 @@ public final class CommandView implements SegmentView {
    */
   public CommandView(ViewSource source, long wallMillis, BooleanSupplier mayRemove) {
     this.source = source;
-    this.entries =
-        new Overlay(
-            source.copy(),
-            source.queued(),
-            new RequestBudget(source.services(), source.featureLevel()));
+    this.services = source.services();
+    this.budget = new RequestBudget(services, source.featureLevel());
+    this.entries = new Overlay(source.copy(), source.queued(), budget);
+    this.changes = entries.own();
     this.heads = new Heads(entries, source, wallMillis, mayRemove);
   }
 
@@ -131,8 +133,8 @@ public final class CommandView implements SegmentView {
   public void setEdited(Key key, byte[] value, long expireAtMillis) {
     set(key, value, expireAtMillis);
     if (value.length >= Compression.YES.bytesMin()
-        && services().compression() != Compression.ALWAYS) {
-      changes().storeAs(accessed(key), value, value);
+        && services.compression() != Compression.ALWAYS) {
+      changes.storeAs(accessed(key), value, value);
     }
   }
 
@@ -242,7 +244,7 @@ public final class CommandView implements SegmentView {
   @Override
   public Pages pages() {
     if (pages == null) {
-      pages = new EntryPages(entries, services().pageBytes(), page -> {});
+      pages = new EntryPages(entries, services.pageBytes(), page -> {});
     }
     return pages;
   }
@@ -264,7 +266,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public CommandServices services() {
-    return source.services();
+    return services;
   }
 
   @Override
@@ -279,18 +281,18 @@ public final class CommandView implements SegmentView {
 
   @Override
   public void charge(long units) {
-    entries.budget().charge(units);
+    budget.charge(units);
   }
 
   @Override
   public Allowance allowance() {
-    return entries.budget();
+    return budget;
   }
 
   @Override
   public int begin(Command command) {
-    entries.budget().begin(command);
-    missEvents = services().notifies(EventClass.KEY_MISS) ? new MissEvents(heads, command) : null;
+    budget.begin(command);
+    missEvents = services.notifies(EventClass.KEY_MISS) ? new MissEvents(heads, command) : null;
     return savepoint();
   }
 
@@ -318,7 +320,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public void notify(EventClass eventClass, String event, Key key) {
-    if (services().notifies(eventClass)) {
+    if (services.notifies(eventClass)) {
       SegmentView.super.notify(eventClass, event, key);
     }
   }
@@ -350,9 +352,9 @@ public final class CommandView implements SegmentView {
 
   /** A view of the same state whose changes are discarded. It reports the pages that it reads. */
   public CommandView trial(long wallMillis, Consumer<Key> pageRead) {
-    CommandView trial = new CommandView(source.after(changes()), wallMillis, () -> false);
+    CommandView trial = new CommandView(source.after(changes), wallMillis, () -> false);
     trial.segment = segment;
-    trial.pages = new EntryPages(trial.entries, services().pageBytes(), pageRead);
+    trial.pages = new EntryPages(trial.entries, services.pageBytes(), pageRead);
     return trial;
   }
 
@@ -447,30 +449,30 @@ public final class CommandView implements SegmentView {
   /** The work so far, in the units of {@link #charge}. */
   @Override
   public long workUnits() {
-    return entries.budget().units();
+    return budget.units();
   }
 
   public ChangeSet changes() {
-    return entries.own();
+    return changes;
   }
 
   public boolean hasChanges() {
-    return !changes().isEmpty();
+    return !changes.isEmpty();
   }
 
   /** Whether the request stores client data; otherwise it only removes. */
   public boolean setsValue() {
-    return changes().setsValue();
+    return changes.setsValue();
   }
 
   /** Bytes of the keys and values that the request sets. */
   public long changedBytes() {
-    return changes().bytes();
+    return changes.bytes();
   }
 
   /** All changes as one write with this version. */
   public Write toWrite(Version version) {
-    return changes().toWrite(version);
+    return changes.toWrite(version);
   }
 
   /** Whether the request scanned or counted, and so depends on every earlier write. */

@@ -26,6 +26,8 @@ final class TreeNode {
   private static final int VALUE_OVERFLOWS = 0x80;
   private static final VarHandle BIG_ENDIAN_LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle CHAR =
+      MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.LITTLE_ENDIAN);
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -42,7 +44,7 @@ final class TreeNode {
 
   TreeNode(byte[] bytes) {
     this.bytes = bytes;
-    this.count = charAt(bytes, 1);
+    this.count = (char) CHAR.get(bytes, 1);
     this.offsets = bytes.length - Character.BYTES * count;
   }
 
@@ -80,7 +82,7 @@ final class TreeNode {
   }
 
   boolean isLeaf() {
-    return height() == 0;
+    return bytes[0] == 0;
   }
 
   int length() {
@@ -102,7 +104,7 @@ final class TreeNode {
     }
     int items = 0;
     for (int at = offsets, end = at + Character.BYTES * cell; at < end; at += Character.BYTES) {
-      items += (int) INT.get(bytes, charAt(bytes, at) - Integer.BYTES);
+      items += (int) INT.get(bytes, (char) CHAR.get(bytes, at) - Integer.BYTES);
     }
     return items;
   }
@@ -256,7 +258,7 @@ final class TreeNode {
     for (int i = cellsEnd + Character.BYTES * to;
         i < bytes.length;
         i += Character.BYTES, at += Character.BYTES) {
-      setChar(out, at, charAt(bytes, i) + shift);
+      setChar(out, at, (char) CHAR.get(bytes, i) + shift);
     }
     return new TreeNode(out);
   }
@@ -304,16 +306,11 @@ final class TreeNode {
   }
 
   private int end(int cell) {
-    return charAt(bytes, offsets + Character.BYTES * cell);
-  }
-
-  private static int charAt(byte[] bytes, int at) {
-    return (bytes[at] & 0xff) | (bytes[at + 1] & 0xff) << Byte.SIZE;
+    return (char) CHAR.get(bytes, offsets + Character.BYTES * cell);
   }
 
   private static void setChar(byte[] bytes, int at, int value) {
-    bytes[at] = (byte) value;
-    bytes[at + 1] = (byte) (value >>> Byte.SIZE);
+    CHAR.set(bytes, at, (char) value);
   }
 
   private boolean keyOverflows(int start) {
