@@ -35,6 +35,10 @@ final class Forwarded {
     return to;
   }
 
+  long lateAtNanos() {
+    return lateAtNanos;
+  }
+
   boolean isInVain(Predicate<NodeId> silent, long nowNanos) {
     long overdue = nowNanos - lateAtNanos;
     return overdue >= overtimeNanos || (overdue >= 0 && silent.test(to));

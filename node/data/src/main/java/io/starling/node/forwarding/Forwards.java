@@ -44,6 +44,9 @@ final class Forwards {
   private long nextId;
   private int inRuns;
 
+  /** No single request is late before this. */
+  private long earliestLateNanos;
+
   /** The run whose answers are being collected, and those so far. */
   private @Nullable Sent collecting;
 
@@ -85,6 +88,10 @@ final class Forwards {
   }
 
   void add(Forwarded forwarded) {
+    if (byId.isEmpty()) {
+      earliestLateNanos = forwarded.lateAtNanos();
+    }
+    noteLate(forwarded.lateAtNanos());
     byId.put(forwarded.id(), forwarded);
     inFlight[bucketOf(forwarded.attempt().request())]++;
     if (forwarded.attempt().mayWrite()) {
@@ -283,12 +290,29 @@ final class Forwards {
    */
   void postpone(Predicate<Forwarded> which, long nowNanos) {
     long until = nowNanos + timeoutNanos;
+    noteLate(until);
     byId.values()
         .forEach(each -> {
           if (which.test(each)) {
             each.postpone(until);
           }
         });
+  }
+
+  private void noteLate(long atNanos) {
+    if (atNanos - earliestLateNanos < 0) {
+      earliestLateNanos = atNanos;
+    }
+  }
+
+  /** Whether a single request may be late. If so, it finds the next such time anew. */
+  boolean mayBeLate(long nowNanos) {
+    if (byId.isEmpty() || nowNanos - earliestLateNanos < 0) {
+      return false;
+    }
+    earliestLateNanos = nowNanos + timeoutNanos;
+    byId.values().forEach(each -> noteLate(each.lateAtNanos()));
+    return true;
   }
 
   /** Removes some, in the order in which they were sent. */
@@ -316,6 +340,7 @@ final class Forwards {
                   && silent.test(each.to());
           if (inVain) {
             each.giveUpBy(nowNanos + (attempt.mayWrite() ? doubtMaxNanos : 0));
+            noteLate(each.lateAtNanos());
           }
         });
   }

@@ -449,10 +449,12 @@ public final class RequestDispatcher {
 
   /** Looks at all: one that waited for a primary first is late before those forwarded earlier. */
   private void expireForwarded(Now now) {
-    giveUpForwarded(
-        each -> each.isInVain(context::isSilent, now.monotonicNanos()),
-        now,
-        "timed out waiting for the primary");
+    if (forwarded.mayBeLate(now.monotonicNanos())) {
+      giveUpForwarded(
+          each -> each.isInVain(context::isSilent, now.monotonicNanos()),
+          now,
+          "timed out waiting for the primary");
+    }
   }
 
   /**

@@ -4,7 +4,6 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.eviction.EvictableSegment;
 import io.starling.node.quota.SegmentSum;
 import io.starling.storage.id.SegmentLayout;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,17 +48,15 @@ public final class ReplicaTicker {
     wakeForNewLayout(replicas);
     List<Replica> due = schedule.due(bySegment, context.nanos());
     boolean someWait = context.permits().beginRound();
-    List<Replica> inOrder = new ArrayList<>(due);
-    inOrder.removeIf(replica -> schedule.skips(replica.segment()));
     if (someWait) {
-      inOrder.sort(mostUrgentFirst);
+      due.sort(mostUrgentFirst);
     }
     try {
-      ReplicaContext.forEachDespiteErrors(inOrder, Replica::tick);
+      ReplicaContext.forEachDespiteErrors(due, Replica::tick);
     } finally {
       context.permits().endRound();
       context.loadTurns().endRound();
-      finishTick(replicas, due);
+      finishTick(replicas, bySegment);
     }
   }
 
@@ -74,17 +71,12 @@ public final class ReplicaTicker {
     }
   }
 
-  private void finishTick(List<Replica> replicas, List<Replica> due) {
-    for (Replica replica : due) {
-      int segment = replica.segment();
-      boolean ticked = !schedule.skips(segment);
-      // Without a tick, only a write changes a copy.
-      if (schedule.takeWritten(segment) || ticked) {
-        measure(segment, replica.copy(), replica.isMember());
-      }
-      if (ticked) {
-        reschedule(segment, replica);
-      }
+  private void finishTick(List<Replica> replicas, IntFunction<@Nullable Replica> bySegment) {
+    // Without a tick, only a write changes a copy.
+    schedule.takeWritten(bySegment).forEach(this::measure);
+    for (Replica replica : schedule.ticking(bySegment)) {
+      measure(replica);
+      reschedule(replica.segment(), replica);
     }
     context.quota().measured(usedBytes.total(), reserveBytes.total());
     context.quota().garbageMeasured(garbageBytes.total());
@@ -93,7 +85,10 @@ public final class ReplicaTicker {
     scrub.tick(replicas, context.nanos());
   }
 
-  private void measure(int segment, @Nullable SegmentCopy copy, boolean member) {
+  private void measure(Replica replica) {
+    int segment = replica.segment();
+    SegmentCopy copy = replica.copy();
+    boolean member = replica.isMember();
     usedBytes.set(segment, copy != null && member ? dataBytes(copy) : 0);
     garbageBytes.set(segment, copy != null && member ? copy.census().garbageBytes() : 0);
     reserveBytes.set(segment, copy != null && !member ? copy.usedBytes() : 0);

@@ -38,7 +38,19 @@ public final class TickSchedule {
   private final BitSet changed = new BitSet();
   private final BitSet primaries = new BitSet();
   private final BitSet backups = new BitSet();
+
+  /** For each round, the segments that sit it out if they are steady. */
+  private final BitSet[] sittingOut;
+
+  /** The segments that were active when the current tick began. */
+  private BitSet due = new BitSet();
+
   private long[] timerNanos = {};
+
+  /** No timer or lease ends before this, if it is known. A lease only ever gets longer. */
+  private long deadlineNanos;
+
+  private boolean hasDeadline;
   private int swept = -1;
   private int round;
   private @Nullable Runnable onWake;
@@ -47,6 +59,8 @@ public final class TickSchedule {
     this.steadyRounds =
         Math.clamp(lease.length().toMillis() / LEASE_MILLIS_PER_ROUND, 1, STEADY_ROUNDS_MAX);
     this.granted = granted;
+    this.sittingOut = new BitSet[steadyRounds];
+    Arrays.setAll(sittingOut, _ -> new BitSet());
   }
 
   void add(int segment) {
@@ -54,6 +68,9 @@ public final class TickSchedule {
       timerNanos = Arrays.copyOf(timerNanos, Math.max(segment + 1, 2 * timerNanos.length));
     }
     known.set(segment);
+    for (int each = 0; each < steadyRounds; each++) {
+      sittingOut[each].set(segment, segment % steadyRounds != each);
+    }
     wake(segment);
   }
 
@@ -98,13 +115,8 @@ public final class TickSchedule {
   <T> List<T> due(IntFunction<@Nullable T> replicas, long nowNanos) {
     onWake = null;
     round = (round + 1) % steadyRounds;
-    for (int segment = known.nextSetBit(0); segment >= 0; segment = known.nextSetBit(segment + 1)) {
-      if (backups.get(segment)
-          ? !granted.isLent(segment, nowNanos)
-          : primaries.get(segment) && nowNanos - timerNanos[segment] >= 0) {
-        active.set(segment);
-        steady.clear(segment);
-      }
+    if (!hasDeadline || nowNanos - deadlineNanos >= 0) {
+      wakeOverdue(nowNanos);
     }
     swept = known.nextSetBit(swept + 1);
     if (swept >= 0 && !active.get(swept)) {
@@ -112,24 +124,57 @@ public final class TickSchedule {
       active.set(swept);
     }
     changed.or(active);
-    return select(active, replicas);
+    due = (BitSet) active.clone();
+    return ticking(replicas);
   }
 
-  /** Whether an active replica sits out this tick. */
-  boolean skips(int segment) {
-    return steady.get(segment) && segment % steadyRounds != round;
+  private void wakeOverdue(long nowNanos) {
+    hasDeadline = false;
+    for (int segment = known.nextSetBit(0); segment >= 0; segment = known.nextSetBit(segment + 1)) {
+      if (backups.get(segment) || primaries.get(segment)) {
+        long atNanos = backups.get(segment) ? granted.lentUntilNanos(segment) : timerNanos[segment];
+        if (!hasDeadline || atNanos - deadlineNanos < 0) {
+          hasDeadline = true;
+          deadlineNanos = atNanos;
+        }
+        if (nowNanos - atNanos >= 0) {
+          active.set(segment);
+          steady.clear(segment);
+        }
+      }
+    }
+  }
+
+  /** The replicas that were active when this tick began, and do not sit it out. */
+  <T> List<T> ticking(IntFunction<@Nullable T> replicas) {
+    return select(ticking(), replicas);
+  }
+
+  private BitSet ticking() {
+    BitSet skipping = (BitSet) steady.clone();
+    skipping.and(sittingOut[round]);
+    BitSet ticking = (BitSet) due.clone();
+    ticking.andNot(skipping);
+    return ticking;
   }
 
   /** Records the state of a replica after its tick. */
   void ticked(int segment, boolean isSteady, boolean isPrimary, boolean isMember) {
     steady.set(segment, isSteady);
-    primaries.set(segment, isPrimary);
-    backups.set(segment, isMember && !isPrimary);
+    boolean isBackup = isMember && !isPrimary;
+    if (primaries.get(segment) != isPrimary || backups.get(segment) != isBackup) {
+      primaries.set(segment, isPrimary);
+      backups.set(segment, isBackup);
+      hasDeadline = false;
+    }
   }
 
   /** Sets when a primary needs its next tick at the latest. */
   void setTimer(int segment, long atNanos) {
     timerNanos[segment] = atNanos;
+    if (atNanos - deadlineNanos < 0) {
+      deadlineNanos = atNanos;
+    }
   }
 
   /** Whether a replica has had an input since the previous call. */
@@ -144,11 +189,12 @@ public final class TickSchedule {
     written.set(segment);
   }
 
-  /** Whether a copy was written to since the previous call. */
-  boolean takeWritten(int segment) {
-    boolean was = written.get(segment);
-    written.clear(segment);
-    return was;
+  /** The replicas that were written to since the previous call, and sit out this tick. */
+  <T> List<T> takeWritten(IntFunction<@Nullable T> replicas) {
+    written.andNot(ticking());
+    List<T> taken = select(written, replicas);
+    written.clear();
+    return taken;
   }
 
   void quiesce(int segment) {

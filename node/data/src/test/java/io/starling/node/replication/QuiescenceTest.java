@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -117,8 +118,9 @@ class QuiescenceTest {
     int ticks = 0;
     for (int round = 0; round < 10; round++) {
       input.accept(0);
-      assertEquals(List.of(replica), schedule.due(segment -> replica, replica.adoptedAtNanos()));
-      if (!schedule.skips(0)) {
+      List<Replica> due = schedule.due(segment -> replica, replica.adoptedAtNanos());
+      assertFalse(schedule.isQuiescent(0));
+      if (due.contains(replica)) {
         ticks++;
         schedule.ticked(0, replica.isSteady(), /* isPrimary= */ true, /* isMember= */ true);
       }

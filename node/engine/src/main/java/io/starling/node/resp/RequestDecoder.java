@@ -145,6 +145,15 @@ public final class RequestDecoder {
     return complete();
   }
 
+  /** Makes a request the next one that another decoder has taken from the input. */
+  public void adopt(List<byte[]> request) {
+    putBack = request;
+    completedBytes = 0;
+    for (int i = 0; i < request.size(); i++) {
+      completedBytes += ArgumentList.bytesOf(i, request.get(i).length);
+    }
+  }
+
   /** The latest request is the next one again. */
   public void putBack(List<byte[]> latest) {
     putBack = latest;

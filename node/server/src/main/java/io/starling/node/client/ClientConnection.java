@@ -194,7 +194,9 @@ public final class ClientConnection implements ReplyStream.Listener {
       pipelineEnd.beforeRequest(input.size(), port.nanoTime().getAsLong());
     }
     int taken =
-        begins && !losses.any() ? intake.takeRun(bytes, limits, before) : RequestIntake.NO_RUN;
+        begins && !losses.any()
+            ? intake.takeRun(bytes, decoder, limits, before)
+            : RequestIntake.NO_RUN;
     if (taken == RequestIntake.NO_RUN) {
       List<byte[]> request = decoder.next(bytes, limits);
       if (request == null) {

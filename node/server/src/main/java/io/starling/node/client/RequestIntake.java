@@ -64,14 +64,14 @@ final class RequestIntake {
    * @param before requests that the connection has taken just now
    * @return its size, 0 if the connection has to await its turn, or {@link #NO_RUN}
    */
-  int takeRun(ByteBuf in, RequestLimits limits, int before) {
+  int takeRun(ByteBuf in, RequestDecoder decoder, RequestLimits limits, int before) {
     Session session = connection.session();
     boolean possible =
         session.isPlain()
             && !connection.activity().isMonitored()
             && !replies.isMuted()
             && PackedDecoder.fits(limits);
-    Command command = possible ? runs.begin(in, dispatch, connection.handle()) : null;
+    Command command = possible ? runs.begin(in, decoder, dispatch, connection.handle()) : null;
     if (command == null) {
       return NO_RUN;
     }

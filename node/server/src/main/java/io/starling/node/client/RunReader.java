@@ -8,6 +8,7 @@ import io.starling.node.command.PackedArguments;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.table.RecentCommand;
 import io.starling.node.resp.PackedDecoder;
+import io.starling.node.resp.RequestDecoder;
 import io.starling.node.routing.RequestRun;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.SegmentLayout;
@@ -45,11 +46,13 @@ final class RunReader {
   }
 
   /**
-   * Begins a run with the next request. Consumes nothing.
+   * Begins a run with the next request, and consumes nothing. A request whose command forms no runs
+   * is passed to the connection's decoder instead, so that it is not parsed twice.
    *
    * @return its command; null if it must be taken on its own
    */
-  @Nullable Command begin(ByteBuf in, CommandDispatch dispatch, Connection connection) {
+  @Nullable Command begin(
+      ByteBuf in, RequestDecoder single, CommandDispatch dispatch, Connection connection) {
     builder.clear();
     start = decoder.load(in);
     end = decoder.parse(start, builder.bounds(), builder.nextBounds());
@@ -58,13 +61,14 @@ final class RunReader {
     }
     argumentCount = decoder.argumentCount();
     Command command = commands.find(nextArguments());
+    if (command == null || !dispatch.formsRuns(command, argumentCount)) {
+      single.adopt(arguments.unpack());
+      in.skipBytes(end - start);
+      return null;
+    }
     checksEach = true;
     layout = connection.session().layout();
-    return command != null
-            && dispatch.formsRuns(command, argumentCount)
-            && addFirst(command, dispatch, connection)
-        ? command
-        : null;
+    return addFirst(command, dispatch, connection) ? command : null;
   }
 
   /** A write may be waiting only for reads that this loop has yet to serve. */
