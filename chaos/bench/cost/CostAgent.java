@@ -8,7 +8,10 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Instruction;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -66,10 +69,11 @@ public final class CostAgent implements ClassFileTransformer {
     Thread.ofPlatform().daemon().name("cost-reports").start(() -> serve(Path.of(report)));
   }
 
-  /** Called by the instrumented code. */
-  public static void add(int counter, int amount) {
+  /** Called by the instrumented code, as a method ends. */
+  public static void called(int counter, int bytecodes) {
     if (Thread.currentThread() == loop) {
-      COUNTS[counter] += amount;
+      COUNTS[CALLS]++;
+      COUNTS[counter] += bytecodes;
     }
   }
 
@@ -161,9 +165,14 @@ public final class CostAgent implements ClassFileTransformer {
             method -> method.methodName().equalsString("addTask"), report));
   }
 
-  /** Counts a call at the start of a method, and the length of each basic block at its end. */
+  /**
+   * Sums the lengths of a method's basic blocks in a local variable, and reports them where it
+   * returns or throws. A call for each block would slow the node so much that each request would
+   * bear several times as many ticks.
+   */
   private static final class BlockCounter implements CodeTransform {
     private final int counter;
+    private int sum;
     private int length;
 
     BlockCounter(int counter) {
@@ -172,7 +181,8 @@ public final class CostAgent implements ClassFileTransformer {
 
     @Override
     public void atStart(CodeBuilder code) {
-      emitAdd(code, CALLS, 1);
+      sum = code.allocateLocal(TypeKind.INT);
+      code.iconst_0().istore(sum);
     }
 
     @Override
@@ -181,8 +191,14 @@ public final class CostAgent implements ClassFileTransformer {
         length++;
       }
       if (length > 0 && endsBlock(next)) {
-        emitAdd(code, counter, length);
+        code.iinc(sum, length);
         length = 0;
+      }
+      if (next instanceof ReturnInstruction || next instanceof ThrowInstruction) {
+        code.loadConstant(counter)
+            .iload(sum)
+            .invokestatic(
+                ClassDesc.of("CostAgent"), "called", MethodTypeDesc.ofDescriptor("(II)V"));
       }
       code.with(next);
     }
@@ -195,12 +211,6 @@ public final class CostAgent implements ClassFileTransformer {
         };
       }
       return element instanceof LabelTarget;
-    }
-
-    private static void emitAdd(CodeBuilder code, int counter, int amount) {
-      code.loadConstant(counter)
-          .loadConstant(amount)
-          .invokestatic(ClassDesc.of("CostAgent"), "add", MethodTypeDesc.ofDescriptor("(II)V"));
     }
   }
 }
