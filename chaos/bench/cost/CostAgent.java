@@ -168,7 +168,7 @@ public final class CostAgent implements ClassFileTransformer {
   /**
    * Sums the lengths of a method's basic blocks in a local variable, and reports them where it
    * returns or throws. A call for each block would slow the node so much that each request would
-   * bear several times as many ticks.
+   * bear more ticks. A call that ends with another method's exception is not counted.
    */
   private static final class BlockCounter implements CodeTransform {
     private final int counter;
@@ -199,6 +199,8 @@ public final class CostAgent implements ClassFileTransformer {
             .iload(sum)
             .invokestatic(
                 ClassDesc.of("CostAgent"), "called", MethodTypeDesc.ofDescriptor("(II)V"));
+        // The method may catch what it throws.
+        code.iconst_0().istore(sum);
       }
       code.with(next);
     }

@@ -305,7 +305,7 @@ final class Forwards {
     }
   }
 
-  /** Whether a single request may be late. If so, it finds the next such time anew. */
+  /** Whether a single request may be late. If so, the earliest deadline is found anew. */
   boolean mayBeLate(long nowNanos) {
     if (byId.isEmpty() || nowNanos - earliestLateNanos < 0) {
       return false;

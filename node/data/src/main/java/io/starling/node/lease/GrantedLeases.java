@@ -12,7 +12,7 @@ public final class GrantedLeases {
   private final long grantedNanos;
   private final long forgottenUntilNanos;
 
-  /** By segment; it is asked for each of them at each tick. */
+  /** By segment. */
   private long[] untilNanos = {};
 
   private long[] reliedOnUntilNanos = {};

@@ -1,5 +1,6 @@
 package io.starling.node.replication;
 
+import com.google.protobuf.ByteString;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.keyspace.TransactionRecord;
@@ -18,10 +19,10 @@ final class PendingWrite {
   private List<Waiter> throttled = List.of();
   private List<Waiter> awaitingReaders = List.of();
   private @Nullable Version after;
+  private @Nullable ByteString delta;
   private long holders;
   private long counted;
   private boolean committed;
-  private boolean hasDelta;
   private long sentAtNanos;
   private final long createdAtNanos;
   private final int writes;
@@ -51,13 +52,13 @@ final class PendingWrite {
     after = predecessor;
   }
 
-  /** Whether a recipient got it as a delta. */
-  boolean hasDelta() {
-    return hasDelta;
+  /** Its delta, if that is kept for resends. */
+  @Nullable ByteString delta() {
+    return delta;
   }
 
-  void sentAsDelta() {
-    hasDelta = true;
+  void keepDelta(@Nullable ByteString encoded) {
+    delta = encoded;
   }
 
   long sequence() {

@@ -24,8 +24,8 @@ final class WriteDelivery {
   /** What each byte of a write adds to the time that its answer may take: 10 MB/s. */
   private static final long NANOS_PER_BYTE = 100;
 
-  /** Below this, resending a write in vain costs less than asking whether its delta was lost. */
-  private static final long COSTLY_RESEND_BYTES = 1 << 10;
+  /** A smaller write is resent whole, which saves a round trip if only its answer was lost. */
+  private static final long RESENT_WHOLE_BYTES_MAX = 1 << 10;
 
   private static final int CONGESTION_LEASES = 10;
   private static final int SAMPLED_WRITES = 16;
@@ -83,6 +83,9 @@ final class WriteDelivery {
       write.follows(new Version(previousEpoch, previousSequence));
     }
     reached(version);
+    if (write.bytes() > RESENT_WHOLE_BYTES_MAX) {
+      write.keepDelta(delta);
+    }
     Append append = append(write);
     ReplicaOutput output = context.output();
     List<FollowerProgress> all = followers.all();
@@ -91,10 +94,7 @@ final class WriteDelivery {
       FollowerProgress follower = all.get(i);
       if (delta != null && follower.takesDeltas()) {
         bytes += delta.size();
-        write.sentAsDelta();
-        output.send(
-            follower.node(),
-            new AppendDelta(append.segment(), append.epoch(), write.sequence(), delta));
+        output.send(follower.node(), appendDelta(write, delta));
       } else if (follower.takesWrites()) {
         bytes += write.bytes();
         output.send(follower.node(), append);
@@ -126,31 +126,39 @@ final class WriteDelivery {
     return new Append(configuration.segment(), configuration.epoch(), write.write(), write.after());
   }
 
+  private AppendDelta appendDelta(PendingWrite write, ByteString delta) {
+    return new AppendDelta(configuration.segment(), configuration.epoch(), write.sequence(), delta);
+  }
+
   /** Sends again what has been without an answer for a while. */
   void resend() {
 
     pending.forEach(write -> {
       if (write.bytes() > context.settings().sync().frameBytes()
           || context.backlog().throttles(write)) {
-        // If it had come, it would be synced and answered by then.
-        resendIfLost(write, resendAfterNanos());
-      } else if (write.hasDelta() && write.bytes() > COSTLY_RESEND_BYTES) {
-        resendIfLost(write, 0);
+        resendIfLost(write);
       } else if (isOverdue(write)) {
         write.sentAgain(context.nanos());
-        lacking(write).forEach(each -> context.output().send(each.node(), append(write)));
+        lacking(write).forEach(each -> sendAgain(write, each));
       }
     });
   }
 
+  /** Most overdue writes are only late, so a delta is repeated instead of its whole write. */
+  private void sendAgain(PendingWrite write, FollowerProgress follower) {
+    ByteString delta = write.delta();
+    context
+        .output()
+        .send(
+            follower.node(),
+            delta != null && follower.takesDeltas() ? appendDelta(write, delta) : append(write));
+  }
+
   /**
    * A large write is late when loops or links have too much to do. Sent again then, it would have
-   * all that follows come late as well, and be sent again in turn. A resend is always whole, so
-   * that of a late delta would also cost many times its bytes.
-   *
-   * @param graceNanos how long to wait after the recipient has read past the write
+   * all that follows come late as well, and be sent again in turn.
    */
-  private void resendIfLost(PendingWrite write, long graceNanos) {
+  private void resendIfLost(PendingWrite write) {
     long sentAt = write.sentAtNanos();
     if (context.nanos() - sentAt <= resendAfterNanos()) {
       return;
@@ -162,7 +170,8 @@ final class WriteDelivery {
         lossProbe
             .ask(context.random(), context.nanos(), resendAfterNanos())
             .ifPresent(number -> context.output().send(follower.node(), question(number)));
-      } else if (overdue && context.nanos() - lossProbe.answeredAtNanos() >= graceNanos) {
+      } else if (overdue && context.nanos() - lossProbe.answeredAtNanos() >= resendAfterNanos()) {
+        // If it had come, it would be synced and answered by now.
         write.sentAgain(context.nanos());
         context.output().send(follower.node(), append(write));
       }

@@ -123,6 +123,7 @@ class DeltaReplicationTest implements CommandServices {
     assertEquals(List.of(), ensemble.onTheWay("a>c", Append.class));
     ensemble.release("a>c");
     assertCopiesAreEqual();
+    assertEquals(1, sentToC("EXPIRE session 200", AppendDelta.class).size());
   }
 
   @Test
@@ -131,7 +132,7 @@ class DeltaReplicationTest implements CommandServices {
     ensemble.cutOff('c');
     ensemble.submit('a', "EXPIRE session 100");
     ensemble.mend();
-    ensemble.pass(800);
+    ensemble.pass(300);
 
     assertCopiesAreEqual();
   }

@@ -145,7 +145,7 @@ public final class RequestDecoder {
     return complete();
   }
 
-  /** Makes a request the next one that another decoder has taken from the input. */
+  /** Takes a request that another decoder has read. {@link #next} returns it. */
   public void adopt(List<byte[]> request) {
     putBack = request;
     completedBytes = 0;

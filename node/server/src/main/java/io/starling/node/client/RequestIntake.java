@@ -59,7 +59,7 @@ final class RequestIntake {
   }
 
   /**
-   * Takes a run from the input, if one begins there.
+   * Takes a run from the input, if one begins there. Otherwise the decoder may get the request.
    *
    * @param before requests that the connection has taken just now
    * @return its size, 0 if the connection has to await its turn, or {@link #NO_RUN}

@@ -46,8 +46,8 @@ final class RunReader {
   }
 
   /**
-   * Begins a run with the next request, and consumes nothing. A request whose command forms no runs
-   * is passed to the connection's decoder instead, so that it is not parsed twice.
+   * Begins a run with the next request, which stays in the input. If its command forms no runs, the
+   * request moves to the connection's decoder instead, so that it is not parsed twice.
    *
    * @return its command; null if it must be taken on its own
    */
