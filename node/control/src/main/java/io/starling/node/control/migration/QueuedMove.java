@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param urgent whether it ends the queue, so that waiting for that would be futile
  * @param late whether it should come after those of other nodes
  * @param failures of its earlier attempts
+ * @param work in bytes to copy
  */
 record QueuedMove(
     Configuration from,
@@ -20,7 +21,8 @@ record QueuedMove(
     double load,
     boolean urgent,
     boolean late,
-    int failures) {
+    int failures,
+    double work) {
 
   /**
    * The most load for each byte first, so that the first moves relieve most. Those that keep being
@@ -35,12 +37,32 @@ record QueuedMove(
   /** A primary does about three times the work of a backup. */
   private static final double BACKUP_SHARE = 1.0 / 3;
 
+  /** Computes the work once, since each round sorts all waiting moves by it. */
+  QueuedMove(
+      Configuration from,
+      MigrationRequest request,
+      double load,
+      boolean urgent,
+      boolean late,
+      int failures) {
+    this(from, request, load, urgent, late, failures, workOf(from, request));
+  }
+
+  private static double workOf(Configuration from, MigrationRequest request) {
+    return MigrationRequest.FIXED_BYTES
+        + (double) request.bytes() * newcomers(from, request).size();
+  }
+
+  private static List<NodeId> newcomers(Configuration from, MigrationRequest request) {
+    return request.placement().members().stream().filter(node -> !from.hasMember(node)).toList();
+  }
+
   int segment() {
     return from.segment();
   }
 
   List<NodeId> newcomers() {
-    return request.placement().members().stream().filter(node -> !from.hasMember(node)).toList();
+    return newcomers(from, request);
   }
 
   /** The nodes that get a copy, or else the member that gets the role. */
@@ -52,11 +74,6 @@ record QueuedMove(
   /** The present members and the targets. */
   List<NodeId> involved() {
     return Stream.concat(from.members().stream(), newcomers().stream()).toList();
-  }
-
-  /** In bytes to copy. */
-  double work() {
-    return MigrationRequest.FIXED_BYTES + (double) request.bytes() * newcomers().size();
   }
 
   private double relief() {
