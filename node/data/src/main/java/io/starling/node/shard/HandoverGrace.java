@@ -27,6 +27,7 @@ public final class HandoverGrace {
   private final Predicate<SegmentSnapshot> isInterrupted;
   private Segment[] byNumber = {};
   private long observedNanos;
+  private boolean excusesNew;
 
   private static final class Segment {
     long workingEpoch = NEVER;
@@ -39,6 +40,11 @@ public final class HandoverGrace {
    */
   public HandoverGrace(Predicate<SegmentSnapshot> isInterrupted) {
     this.isInterrupted = isInterrupted;
+  }
+
+  /** From now on, a segment that has not worked yet is excused too, since a split creates it. */
+  public void excuseNewSegments() {
+    excusesNew = true;
   }
 
   /** Takes all segments of the node, about once a second or more often. Time must not go back. */
@@ -63,7 +69,7 @@ public final class HandoverGrace {
   public boolean excuses(SegmentSnapshot snapshot) {
     Segment segment = of(snapshot);
     return segment.interrupted
-        && segment.workingEpoch != NEVER
+        && (excusesNew || segment.workingEpoch != NEVER)
         && segment.usedNanos < GRACE_NANOS
         && (snapshot.configuration().epoch() != segment.workingEpoch || isEndingEpoch(snapshot));
   }

@@ -30,8 +30,9 @@ final class SegmentObstacles {
    * From now on handovers are excused. A node that starts gets no such grace, because its first
    * readiness lets an orchestrator stop the next node.
    */
-  void markReady() {
+  synchronized void markReady() {
     hasBeenReady = true;
+    handovers.excuseNewSegments();
   }
 
   boolean hasBeenReady() {

@@ -129,6 +129,14 @@ class SegmentObstaclesTest {
   }
 
   @Test
+  void givesTheNewSegmentOfASplitTheSameTwoSeconds() {
+    becomeReady();
+    segments.add(snapshot(SEGMENTS, 3, State.UNVERIFIED));
+    staysReady(8);
+    assertEquals(List.of(UNVERIFIED + SEGMENTS), step());
+  }
+
+  @Test
   void reportsASealThatLastsAtTheFirstProbe() {
     becomeReady();
     set(3, 1, State.SEALED);
