@@ -108,10 +108,12 @@
       -Xmx1g</starling.test.jvm>
     <!--
       Test JVMs are short-lived and share the processors: the optimizing compiler costs more than it saves,
-      and verifying bytecode takes a seventh of a node's start.
+      and verifying bytecode takes a seventh of a node's start. As in a node, classes and compiled code
+      cause no full collection, which would outlast the leases of the nodes that run inside the JVM.
     -->
     <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1
-      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</starling.test.tuning>
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=240m -XX:SweeperThreshold=100</starling.test.tuning>
     <starling.test.forks>2</starling.test.forks>
     <starling.it.forks>2</starling.it.forks>
     <!-- The profile long-tests adds the tests with this tag, and enlarges the samples that read this property. -->

@@ -102,7 +102,7 @@ class LayoutIT {
       assertEquals(1, read.get(10, TimeUnit.SECONDS));
       assertFilled(client);
       assertTrue(run(third, "").contains("segments: 4"));
-      assertTrue(new AdminClient(first.admin()).status(true).ready());
+      assertEquals(List.of(), new AdminClient(first.admin()).status(true).obstacles());
       backUpFlushAndRestore(client);
     } finally {
       threads.shutdownNow();
