@@ -17,6 +17,7 @@ import io.starling.chaos.simulation.world.DiskImage;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -88,12 +89,18 @@ class PlantedBugsTest {
   @ParameterizedTest
   @MethodSource("foundByRandomSeeds")
   void findsWhatIsWrong(PlantedBug bug) {
-    assertTrue(
+    OptionalLong found =
         seedsFor(bug)
             .filter(seed -> Simulation.checksAny(RunSetup.of(seed, bug::sabotage), bug.breaks()))
-            .mapToObj(seed -> Simulation.run(RunSetup.of(seed, bug::sabotage)).failure())
-            .anyMatch(bug::isFoundBy),
+            .filter(
+                seed -> bug.isFoundBy(Simulation.run(RunSetup.of(seed, bug::sabotage)).failure()))
+            .findFirst();
+    assertTrue(
+        found.isPresent(),
         () -> bug + " was not found within " + SEEDS_MAX + " seeds: " + bug.story());
+    if (found.getAsLong() != KnownSeeds.of(bug).orElse(1)) {
+      System.out.println("KnownSeeds is outdated: seed " + found.getAsLong() + " finds " + bug);
+    }
   }
 
   private static LongStream seedsFor(PlantedBug bug) {
