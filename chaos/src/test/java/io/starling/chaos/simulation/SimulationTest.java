@@ -86,7 +86,7 @@ class SimulationTest {
     assertNull(Simulation.run(972_720).failure());
   }
 
-  /** {@code .ci/run} looks for violations in the first 1,000 seeds, and in 200 with ScaleCube. */
+  /** {@code SeedSampleIT} looks for violations in further seeds. */
   @Tag("long")
   @Test
   void theFirstSeedsReachEveryCheck() {
