@@ -70,7 +70,7 @@ final class RequestGuard {
     return refuse(
         401,
         headers.authorization() == null
-            ? "a change needs the shared secret: --secret-file FILE, or Authorization: Bearer SECRET"
+            ? "this needs the shared secret: --secret-file FILE, STARLING_SECRET_FILE, or Authorization: Bearer SECRET"
             : "wrong shared secret: check --secret-file FILE");
   }
 
