@@ -9,9 +9,10 @@ import java.util.function.Predicate;
  * Tells the short interruption that every handover causes from a fault. A handover seals a segment,
  * opens its next epoch and verifies the copies again, and requests only wait meanwhile.
  *
- * <p>An interruption is excused if the segment worked before, is changing its epoch, and has grace
- * left. So any number of moves may follow each other. But one without a change of epoch counts at
- * once, however briefly each segment has it, and so does one that lasts or keeps returning.
+ * <p>An interruption is excused if the segment worked before or a split has just created it, is
+ * changing its epoch, and has grace left. So any number of moves may follow each other. But one
+ * without a change of epoch counts at once, however briefly each segment has it, and so does one
+ * that lasts or keeps returning.
  */
 public final class HandoverGrace {
   private static final long GRACE_NANOS = Duration.ofSeconds(2).toNanos();
