@@ -15,9 +15,6 @@ java_min=25
 # processor can run the machine code in a cache (JDK-8388703), so none is stored or used: an image moves between machines.
 # A node's -UseTypeSpeculation implies TypeProfileLevel=0, which other commands must then share to use its cache.
 cache_options="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:TypeProfileLevel=0 -Xlog:aot=off -Xlog:cds=off"
-# With a cache, each method that the training run compiled is queued at the interpreter's first report, after 128 calls.
-# A new node would have thousands in that queue, and interpret its requests meanwhile. So the report comes after 2,048.
-cache_options="$cache_options -XX:Tier0InvokeNotifyFreqLog=11"
 
 say() { printf '%s\n' "$*" >&2; }
 

@@ -32,6 +32,12 @@ final class QuotaAffinity implements AutoCloseable {
   /** Below this share of the quota, one background thread cannot leave the loop too little. */
   private static final double BUSY = 0.4;
 
+  /**
+   * CPU time within which a process may still have thousands of methods queued for the quick
+   * compiler. Its loop interprets them meanwhile, which costs more than to let the compiler run.
+   */
+  private static final Duration NEW_PROCESS = Duration.ofSeconds(30);
+
   private static final int UNBOUND = -1;
 
   /** Of a thread's {@code stat} file, counted from its state; see proc_pid_stat(5). */
@@ -61,9 +67,12 @@ final class QuotaAffinity implements AutoCloseable {
    * Polls until it is interrupted or the loop ends.
    *
    * @param lowerBackground called before the threads are bound, since some start late
+   * @param lowerQuickCompiler called once, when they are bound and the process is no longer new
    */
-  static void run(Scheduling.LibC libc, int loop, Runnable lowerBackground) {
+  static void run(
+      Scheduling.LibC libc, int loop, Runnable lowerBackground, Runnable lowerQuickCompiler) {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    boolean compilerLowered = false;
     try (QuotaAffinity affinity = new QuotaAffinity(libc, loop)) {
       while (!Thread.currentThread().isInterrupted()) {
         double cores = CpuQuota.cores(Path.of("/"));
@@ -80,6 +89,10 @@ final class QuotaAffinity implements AutoCloseable {
           lowerBackground.run();
           affinity.bind();
         } else {
+          if (!compilerLowered && before >= NEW_PROCESS.toNanos()) {
+            compilerLowered = true;
+            lowerQuickCompiler.run();
+          }
           affinity.freeLoop();
           LockSupport.parkNanos(FREE.toNanos());
           affinity.bind();

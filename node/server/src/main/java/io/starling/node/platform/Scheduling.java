@@ -28,6 +28,8 @@ public final class Scheduling {
   /** The first 15 letters of a thread's name are what the kernel has of it. */
   private static final String COMPILER = "C2 CompilerThre";
 
+  private static final String QUICK_COMPILER = "C1 CompilerThre";
+
   private static final String CONTROL = "starling-contro";
 
   /** A tenth of the weight of other threads. */
@@ -37,13 +39,7 @@ public final class Scheduling {
    * They work in bursts, most of all when a node joins or leaves, and no request waits for them.
    */
   private static final List<String> BACKGROUND =
-      List.of(
-          "C1 CompilerThre",
-          CONTROL,
-          "starling-scalin",
-          "starling-dimens",
-          "starling-stores",
-          "starling-files");
+      List.of(CONTROL, "starling-scalin", "starling-dimens", "starling-stores", "starling-files");
 
   /** A third of the weight: a relief must still be decided beside a saturated loop. */
   private static final int BACKGROUND_NICE = 5;
@@ -115,14 +111,19 @@ public final class Scheduling {
     forThreads(Threads.LOOP, loops::add);
     if (!loops.isEmpty() && !SHARED.getAndSet(true)) {
       Threads.daemon("starling-quota")
-          .newThread(() -> QuotaAffinity.run(libc, loops.getFirst(), this::lowerBackground))
+          .newThread(() ->
+              QuotaAffinity.run(
+                  libc,
+                  loops.getFirst(),
+                  () -> lower(BACKGROUND),
+                  () -> lower(List.of(QUICK_COMPILER))))
           .start();
     }
   }
 
   /** Only a privileged process could raise them again. */
-  private void lowerBackground() {
-    forThreads(BACKGROUND, thread -> libc.setpriority(PRIO_PROCESS, thread, BACKGROUND_NICE));
+  private void lower(List<String> names) {
+    forThreads(names, thread -> libc.setpriority(PRIO_PROCESS, thread, BACKGROUND_NICE));
   }
 
   /**
