@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  *                   another placement is wanted
  * IDLE, FILLING, RAMPING -> SEALED: all concerned are in sync, the ramp is over, those who are new
  *                   have noted on disk that they may be members, few other segments of this loop
- *                   are on their way, nobody's loop is late ({@link HandoverLatencyProbe}), and what is under
- *                   way can drain in time; no new command is evaluated
+ *                   are on their way, nobody's loop is late ({@link HandoverLatencyProbe}), the disk has
+ *                   not just become slow, and what is under way can drain in time; no new command is
+ *                   evaluated
  * SEALED  -> IDLE:    the writes under way did not drain in time
  * SEALED  -> proposed: everything is committed and held by all concerned, who have just said so if
  *                     the members change ({@link ReplicaReadinessCheck}), and those who are new are still staged
@@ -341,6 +342,10 @@ final class Handover {
     }
     // Replies keep their order, so each seal stalls a busy connection: better once than in turn.
     boolean idle = haste == Haste.URGENT || replica.heat().isUnused(context.nanos());
+    if (!idle && context.output().isDiskBrieflySlow()) {
+      context.handovers().giveBack(segment);
+      return false;
+    }
     if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, idle, context.nanos())) {
       return false;
     }

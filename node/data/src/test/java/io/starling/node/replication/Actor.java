@@ -44,6 +44,7 @@ final class Actor implements ReplicaOutput {
   private CommandServices services = CommandServices.DEFAULT;
   private SegmentStore detached;
   private RuntimeException workerFailure;
+  boolean diskBrieflySlow;
   private boolean diskHeld;
   private boolean syncsFirst;
   private boolean turnEnds;
@@ -210,6 +211,11 @@ final class Actor implements ReplicaOutput {
     } else {
       then.run();
     }
+  }
+
+  @Override
+  public boolean isDiskBrieflySlow() {
+    return diskBrieflySlow;
   }
 
   @Override

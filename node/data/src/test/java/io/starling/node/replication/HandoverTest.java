@@ -110,6 +110,29 @@ class HandoverTest {
   }
 
   @Test
+  void aSegmentInUseIsNotSealedWhileSyncsAreBrieflySlow() {
+    ensemble.submit('a', "SET k v");
+    ensemble.actor('a').diskBrieflySlow = true;
+    aim('b', "abc");
+    for (int i = 0; i < 200; i++) {
+      ensemble.pass(20);
+      assertEquals("OK", ensemble.submit('a', "SET k v").toString());
+    }
+    ensemble.actor('a').diskBrieflySlow = false;
+    ensemble.pass(100);
+    assertTrue(ensemble.replica('b').isServing());
+  }
+
+  @Test
+  void anUnusedSegmentDoesNotWaitForTheDisk() {
+    ensemble.pass(10_000);
+    ensemble.actor('a').diskBrieflySlow = true;
+    aim('b', "abc");
+    ensemble.pass(100);
+    assertTrue(ensemble.replica('b').isServing());
+  }
+
+  @Test
   void sealsInTheEndThoughTheyAlwaysAnswerLate() {
     ensemble.hold("b>a", PresenceReply.class::isInstance);
     aim('b', "abc");

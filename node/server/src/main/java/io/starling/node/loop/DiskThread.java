@@ -65,6 +65,7 @@ public final class DiskThread implements AutoCloseable {
   private long workingNanos;
   private long syncs;
   private final AtomicLong longestNanos = new AtomicLong();
+  private final SlowSyncs slowSyncs = new SlowSyncs();
   private volatile boolean syncing;
   private volatile long syncingSinceNanos;
 
@@ -271,9 +272,19 @@ public final class DiskThread implements AutoCloseable {
     return Math.max(running, longestNanos.getAndSet(0));
   }
 
+  /** Whether syncs are slow for the moment; any thread. */
+  boolean isBrieflySlow() {
+    return slowSyncs.arePassing(System.nanoTime());
+  }
+
   private void timed(Runnable sync) {
     long start = System.nanoTime();
-    watched(sync);
+    slowSyncs.begin(start);
+    try {
+      watched(sync);
+    } finally {
+      slowSyncs.end(System.nanoTime());
+    }
     lock.lock();
     try {
       workingNanos += System.nanoTime() - start;

@@ -87,6 +87,11 @@ record LoopOutput(
   }
 
   @Override
+  public boolean isDiskBrieflySlow() {
+    return disk.thread().isBrieflySlow();
+  }
+
+  @Override
   public boolean isDiskBacklogged() {
     return buffer.isBacklogged();
   }

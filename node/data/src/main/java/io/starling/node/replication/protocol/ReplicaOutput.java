@@ -61,6 +61,11 @@ public interface ReplicaOutput extends CopyWorker {
   /** Waits until everything that entered the journal until now is on disk. */
   void whenLogDurable(Runnable then);
 
+  /** Whether syncs have just become slow. A disk that stays slow says so for a few seconds only. */
+  default boolean isDiskBrieflySlow() {
+    return false;
+  }
+
   /** Whether so many changes await the disk that writers should wait. */
   default boolean isDiskBacklogged() {
     return false;
