@@ -51,6 +51,9 @@ final class WarmUp {
 
   private static final double USED_UP = 0.95;
 
+  /** A node that uses more has only a CPU request, and compiles on other processors. */
+  private static final double QUOTA_USE_MAX = 1.1;
+
   /** Of a fair share. More roles on their way would come too late to heed that the node is full. */
   private static final double AHEAD_SHARE = 1.0 / 32;
 
@@ -120,7 +123,8 @@ final class WarmUp {
     if (cores >= 1 || load.loops().size() != 1) {
       return load.isSaturated();
     }
-    boolean usedUp = load.used().cpu() >= USED_UP * cores;
+    double used = load.used().cpu() / cores;
+    boolean usedUp = used >= USED_UP && used <= QUOTA_USE_MAX;
     return (usedUp && part >= COMPILING_SHARE_MAX)
         || (load.loops().getFirst().busy() >= LOOP_SHARE_MAX && (usedUp || load.isSaturated()));
   }

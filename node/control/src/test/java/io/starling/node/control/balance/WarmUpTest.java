@@ -117,6 +117,15 @@ class WarmUpTest {
   }
 
   @Test
+  void getsAllOfItsShareIfItsCompilersMayExceedASmallRequest() {
+    world.ownCores = 0.4;
+    world.loopCounts.put(id(1), 1);
+    world.compilerCpu = 0.8;
+    rolesAfter(25);
+    assertFalse(warmUp.isWarming(id(1)));
+  }
+
+  @Test
   void getsNoFurtherRolesWhileManyAreOnTheirWay() {
     int before = rolesAfter(13);
     warmUp.planned(Map.of(id(4), 3));
