@@ -274,7 +274,7 @@ public final class DiskThread implements AutoCloseable {
 
   /** Whether syncs are slow for the moment; any thread. */
   boolean isBrieflySlow() {
-    return slowSyncs.arePassing(System.nanoTime());
+    return slowSyncs.isBrieflySlow(System.nanoTime());
   }
 
   private void timed(Runnable sync) {

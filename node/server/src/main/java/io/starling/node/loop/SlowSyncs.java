@@ -39,7 +39,7 @@ final class SlowSyncs {
   }
 
   /** Whether a sync that began now would probably be slow, and a later one quick. */
-  synchronized boolean arePassing(long nowNanos) {
+  synchronized boolean isBrieflySlow(long nowNanos) {
     if (isLate(nowNanos)) {
       return nowNanos - periodOfThisSync() < PERIOD_NANOS_MAX;
     }

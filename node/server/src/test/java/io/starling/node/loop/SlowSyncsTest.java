@@ -16,7 +16,7 @@ final class SlowSyncsTest {
   }
 
   private boolean slowAt(long millis) {
-    return syncs.arePassing(MILLISECONDS.toNanos(millis));
+    return syncs.isBrieflySlow(MILLISECONDS.toNanos(millis));
   }
 
   @Test
